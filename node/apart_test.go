@@ -636,3 +636,30 @@ func TestEditIsNotCalledUndeliveredWhereAPhoneMayShowIt(t *testing.T) {
 		}
 	})
 }
+
+func TestDescriptionThatADemotionOverrulesIsMarkedAndTheEarlierOneCounts(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Bob"))
+		time.Sleep(meetingTime)
+		bob.succeeds(bob.SetRoomDescription(t.Context(), lobby, "valid"))
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		bob.workAlone(func() {
+			bob.sayMany("hello", 10)
+			bob.succeeds(bob.SetRoomDescription(t.Context(), lobby, "void"))
+		})
+		ana.workAlone(func() { ana.succeeds(ana.DemoteMember(t.Context(), lobby, "Bob")) })
+		switchOn(ana, bob)
+		time.Sleep(meetingTime)
+		for _, r := range []*rig{ana, bob} {
+			effective := slices.DeleteFunc(r.lines(), func(m chat.Message) bool {
+				return m.Change.New != chat.RoomDescription || m.Change.Overruled
+			})
+			if got := r.state(lobby).Description; got != "valid" || len(effective) != 1 {
+				t.Errorf("%s has the description %q, and shows %d effective changes", r.NodeID(), got, len(effective))
+			}
+		}
+	})
+}

@@ -318,8 +318,8 @@ func TestLinkedDeviceCollapsesADirectMessageThatItTookBeforeItLearnedOfTheBlock(
 			if want := map[string]bool{"before": false, "after": true}; !maps.Equal(collapsed, want) {
 				t.Errorf("these messages are collapsed: %v", collapsed)
 			}
-			if unread := laptop.state(id).Unread; unread != 1 {
-				t.Errorf("%d messages are unread, want the one from before the block", unread)
+			if unread := laptop.state(id).Unread; unread != 0 {
+				t.Errorf("%d messages of the blocked person are unread", unread)
 			}
 		})
 	})

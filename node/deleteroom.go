@@ -106,10 +106,11 @@ func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 		Room: r.ID,
 		Meta: &storage.Room{ID: r.ID, State: storage.StateDropped},
 		Put: map[string][]byte{
-			host.SettingDeleted + r.ID.String():  {1},
-			host.SettingLeaving + r.ID.String():  nil,
-			host.SettingDeleteBy + r.ID.String(): nil,
-			host.SettingSaidLeft + r.ID.String(): nil,
+			host.SettingDeleted + r.ID.String():     {1},
+			host.SettingLeaving + r.ID.String():     nil,
+			host.SettingDeleteBy + r.ID.String():    nil,
+			host.SettingSpareInvite + r.ID.String(): nil,
+			host.SettingSaidLeft + r.ID.String():    nil,
 		},
 	})
 }

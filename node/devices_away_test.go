@@ -314,3 +314,52 @@ func TestAdminIsWarnedIfUnlinkingADeviceUndoesItsRemovalOfAMember(t *testing.T) 
 		}
 	})
 }
+
+func TestNoticesAboutBothDevicesOfAPersonStayEqualAfterARename(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		ana.untilLinked(bob.linkNew("laptop"))
+		ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Bob"))
+		bob.succeeds(bob.SetUsername(t.Context(), "Robert"))
+		time.Sleep(meetingTime)
+		var names []string
+		for _, m := range ana.lines() {
+			if m.Kind == chat.KindPromoted {
+				names = append(names, m.Change.Who)
+			}
+		}
+		if len(names) != 2 || names[0] != "Bob" || names[1] != "Bob" {
+			t.Errorf("the notices name %q", names)
+		}
+	})
+}
+
+func TestLinkedDeviceGivesNoTickAfterTheOtherPersonHasLeft(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop, bob)
+		direct, _ := desk.writeTo("Bob", "oi")
+		bob.untilDirect(direct, chat.WaitRequest, "oi")
+		bob.succeeds(bob.AnswerRequest(t.Context(), direct, true))
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop, bob)
+		sent := map[string]string{}
+		for _, room := range []string{direct, lobby} {
+			bob.workAlone(func() { bob.leaveAndDelete(room) })
+			desk.workAlone(func() { sent[room] = must(desk.Send(t.Context(), chat.Draft{Room: room, Text: "late"}))(t).ID })
+		}
+		meetBriefly(desk, bob)
+		switchOn(desk, laptop)
+		time.Sleep(meetingTime)
+		for room, id := range sent {
+			for _, r := range []*rig{desk, laptop} {
+				info := must(r.Info(t.Context(), room, id))(t)
+				if info.Message.Received != 1 || room == direct && len(info.Missing) != 1 {
+					t.Errorf("%s, %s: %d have the message, and %q lack it", r.NodeID(), room, info.Message.Received, info.Missing)
+				}
+			}
+		}
+	})
+}

@@ -154,6 +154,40 @@ func TestTwoDirectRequestsThatCrossBecomeOneConversation(t *testing.T) {
 	})
 }
 
+func TestCrossedDirectRequestsKeepTheTimerOfEachMessage(t *testing.T) {
+	t.Parallel()
+	for _, winnerSetsTimer := range []bool{true, false} {
+		inVirtualTime(t, func(t *testing.T) {
+			nodes := allOff(t, "Ana", "Bob")
+			var rooms [2]string
+			for i, to := range []string{"Bob", "Ana"} {
+				nodes[i].workAlone(func() { rooms[i], _ = nodes[i].writeTo(to, "lasting") })
+			}
+			setter := 0
+			if rooms[0] < rooms[1] != winnerSetsTimer {
+				setter = 1
+			}
+			r := nodes[setter]
+			r.workAlone(func() {
+				r.succeeds(r.SetTimer(t.Context(), rooms[setter], time.Minute))
+				must(r.Send(t.Context(), chat.Draft{Room: rooms[setter], Text: "timed"}))(t)
+			})
+			switchOn(nodes...)
+			const notice = "" // the text of the one line about the timer
+			merged := min(rooms[0], rooms[1])
+			for _, r := range nodes {
+				r.untilDirect(merged, "", "lasting", "lasting", notice, "timed")
+			}
+			time.Sleep(3 * time.Minute)
+			for _, r := range nodes {
+				if room := r.untilDirect(merged, "", "lasting", "lasting", notice); room.Timer != time.Minute {
+					t.Errorf("the timer is %v", room.Timer)
+				}
+			}
+		})
+	}
+}
+
 func TestDirectRequestsAreAuthenticatedLimitedAndRefusable(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -88,6 +88,10 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 			info.Missing = append(info.Missing, person.Called())
 		}
 	}
+	isUndelivered := info.Message.Mine && info.Message.Received == 1
+	if v.LacksOtherPerson() && isUndelivered {
+		info.Missing = append(info.Missing, v.Room.With.Called())
+	}
 	slices.Sort(info.Holders)
 	slices.Sort(info.Missing)
 	return info, nil

@@ -119,6 +119,29 @@ func TestJoinByInviteOlderThanRemovalRaisesStrayWarning(t *testing.T) {
 	})
 }
 
+func TestJoinBeforeAnUnawareAdminsRestrictionRaisesNoWarning(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob := nodes[0], nodes[1]
+		switchOn(ana, bob)
+		link := bob.onlyBy()
+		time.Sleep(meetingTime)
+		ana.stop()
+		carla := start(t, loopback(t, "carla"))
+		carla.join(link)
+		switchOff(bob, carla)
+		switchOn(ana)
+		ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		switchOn(bob)
+		ana.until("it knows of the newcomer", func() bool { return ana.inner().View().Member[carla.device()] })
+		if name, isWarned := ana.warned(chat.WarnStray); isWarned {
+			t.Errorf("Ana is warned of %s", name)
+		}
+	})
+}
+
 func TestInvitesAreListedAndRevoked(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

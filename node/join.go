@@ -105,6 +105,13 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 		return room, err
 	}
 	id, _ := devicebook.ID(room.ID)
+	r := n.rooms.Room(id)
+	l, unusable := readInvite(link, n.host.Now())
+	if r != nil && unusable == nil && room.State == chat.Joined {
+		if err := r.SaveInvite(ctx, l); err != nil {
+			return room, err
+		}
+	}
 	return room, n.devices.Rejoined(ctx, id)
 }
 

@@ -9,7 +9,6 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
-	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
@@ -54,7 +53,7 @@ func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string, els
 	var errs []error
 	for _, r := range n.rooms.All() {
 		if name != "" {
-			errs = append(errs, n.skipCollapsed(ctx, r, p))
+			errs = append(errs, r.SkipSender(ctx, p))
 		} else if _, writes := r.View().Authors.NameOf(n.host.Device, p); writes {
 			n.cache.FetchWaiting(r)
 			if wasBlocked && r.View().Inside() {
@@ -64,25 +63,6 @@ func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string, els
 	}
 	errs = append(errs, n.rooms.RefreshPeople(ctx))
 	return errors.Join(errs...)
-}
-
-// skipCollapsed takes the messages that a block of p collapses out of a room's unread count. In a direct conversation,
-// those are only the newest ones, which this device took before it learned of the block.
-func (n *Node) skipCollapsed(ctx context.Context, r *replica.Room, p ordering.PersonKey) error {
-	v := r.View()
-	if !v.Private() {
-		return r.SkipSender(ctx, p)
-	}
-	if v.Pair.Other != p {
-		return nil
-	}
-	rows, _, _, err := n.host.Store.Page(ctx, r.ID, storage.Query{Limit: chat.MaxPage})
-	for _, row := range rows {
-		if row.ClientKey == p && n.history.FollowsBlock(ctx, r.ID, &row) {
-			err = errors.Join(err, n.host.Store.Skip(ctx, row.Arrival))
-		}
-	}
-	return err
 }
 
 // Examine checks dir for damage that would make Open fail. It runs storage.Examine and also checks the device

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/testing/testenv"
@@ -359,5 +360,38 @@ func TestMemberAdmittedConcurrentlyWithInvitersRemovalCanWrite(t *testing.T) {
 			r.untilFinal(m.ID)
 		}
 		sameLists(3, a, c, d)
+	})
+}
+
+func TestInviteEnteredBeforeLearningOfRemovalSurvivesARestart(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		var link string
+		ana.workAlone(func() {
+			ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+			link = ana.invite(chat.InviteOptions{})
+		})
+		bob.workAlone(func() { must(bob.JoinRoom(t.Context(), link))(t) })
+		switchOn(ana, bob)
+		bob.untilShown(ana.say("welcome back").ID)
+	})
+}
+
+func TestUnawareRemovedMemberReturnsThroughADeviceThatItDoesNotKnow(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		switchOn(ana)
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+		laptop := ana.linkNew("laptop")
+		ana.stop()
+		switchOn(bob)
+		must(bob.JoinRoom(t.Context(), laptop.invite(chat.InviteOptions{})))(t)
+		bob.untilShown(laptop.say("welcome back").ID)
+		time.Sleep(meetingTime)
+		laptop.untilShown(bob.say("thanks").ID)
 	})
 }

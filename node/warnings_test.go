@@ -3,6 +3,7 @@ package node
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 )
@@ -52,5 +53,22 @@ func TestStatusWarnsOfOtherVersionsAndOfAMissingMajority(t *testing.T) {
 			of, _ := nodes[1].warned(chat.WarnMajority)
 			return of == "old"
 		})
+	})
+}
+
+func TestInternetSearchIsSuggestedOnlyAfterADayWithoutAnyMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := allOff(t, "Ana", "Bob", "Cid")[0]
+		ana.cfg.DNSName = "ana.example" // a node with only a loopback address suggests nothing
+		for _, want := range []bool{false, true} {
+			ana.workAlone(func() {
+				time.Sleep(2 * time.Minute)
+				if v := must(ana.View(t.Context()))(t); v.SuggestInternet != want {
+					t.Errorf("the search is %q, and suggested: %t", v.Internet, v.SuggestInternet)
+				}
+			})
+			time.Sleep(24 * time.Hour)
+		}
 	})
 }

@@ -41,6 +41,7 @@ const (
 	OwnDevice    Purpose = "tertulia/device/" // the author appointed or removed another device of theirs
 	MailboxAsked Purpose = "tertulia/asked/"  // a request for a direct conversation uses the recipient's mailbox
 	MailboxMoved Purpose = "tertulia/moved/"  // a mailbox of the room has new addresses
+	Merged       Purpose = "tertulia/merged/" // a timer applies only to a message that moves from another room
 )
 
 // Purposes of the lines that earlier versions take for profile pictures. Package ordering exports two of the
@@ -91,6 +92,7 @@ var rules = []rule{
 	{OwnDevice, ordering.LineDecision, isAny},
 	{MailboxAsked, ordering.LineDecision, isAny},
 	{MailboxMoved, ordering.LineDecision, isAny},
+	{Merged, ordering.LineDecision, isAny},
 	{RoomProfile, ordering.LinePortrait, isAny},
 	{JoinRequest, ordering.LinePortrait, isAny},
 	{Newcomer, ordering.LinePortrait, isAny},

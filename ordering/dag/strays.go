@@ -11,7 +11,22 @@ import (
 // invalidated the invite, a rule that restricts admission to administrators, or the invite's last use. Such a member
 // could be a removed person using a new device, or a stranger to whom the invite was passed on.
 func (g *Graph) Strays() (list []ordering.DeviceKey) {
+	return g.members.strays(func(_, _ *fact) bool { return true })
+}
+
+// LateStrays is like Strays, but leaves out a member that was admitted before the change by the wall clocks, and so had
+// a valid invite. The clock of a former member is not believed.
+func (g *Graph) LateStrays() []ordering.DeviceKey {
 	m := &g.members
+	return m.strays(func(admit, change *fact) bool {
+		return admit.wallMS >= change.wallMS || !m.isMember(m.all, admit.author)
+	})
+}
+
+// raceFilter reports whether the race of an Admit with a concurrent change counts.
+type raceFilter func(admit, change *fact) bool
+
+func (m *membership) strays(counts raceFilter) (list []ordering.DeviceKey) {
 	limitsAdmission := func(f fact) bool { return f.endsInvites || f.action == ordering.Restrict }
 	isLimited := slices.ContainsFunc(m.list, limitsAdmission)
 	surplus := m.surplusAdmits()
@@ -19,7 +34,7 @@ func (g *Graph) Strays() (list []ordering.DeviceKey) {
 		return nil
 	}
 	uncontested := func(admit int) bool {
-		return !surplus[admit] && !m.racedWithRemoval(admit) && !m.racedWithRule(admit)
+		return !surplus[admit] && !m.racedWithRemoval(admit, counts) && !m.racedWithRule(admit, counts)
 	}
 	for _, d := range m.known() {
 		admits, _ := m.admits(m.all, d.Device)
@@ -73,11 +88,11 @@ func (m *membership) surplusAdmits() map[int]bool {
 
 // racedWithRule reports whether a non-administrator wrote the Admit concurrently with a decision that restricts
 // admission to administrators.
-func (m *membership) racedWithRule(admit int) bool {
+func (m *membership) racedWithRule(admit int, counts raceFilter) bool {
 	f := &m.list[admit]
 	for i, r := range m.where(m.all, func(f *fact) bool { return f.action == ordering.Restrict && f.on }) {
-		concurrent := !f.past.has(i) && !r.past.has(admit)
-		if concurrent && m.inEffect(m.all, i) && !m.isAdmin(f.past, f.author) {
+		races := !f.past.has(i) && !r.past.has(admit) && counts(f, r)
+		if races && m.inEffect(m.all, i) && !m.isAdmin(f.past, f.author) {
 			return true
 		}
 	}
@@ -85,7 +100,7 @@ func (m *membership) racedWithRule(admit int) bool {
 }
 
 // racedWithRemoval reports whether the Admit was written concurrently with a removal that invalidated its invite.
-func (m *membership) racedWithRemoval(admit int) bool {
+func (m *membership) racedWithRemoval(admit int, counts raceFilter) bool {
 	f := &m.list[admit]
 	made := m.find(f.past, f.invite.Key)
 	if made < 0 {
@@ -94,7 +109,8 @@ func (m *membership) racedWithRemoval(admit int) bool {
 	for i, removal := range m.where(m.all, func(f *fact) bool { return f.endsInvites }) {
 		known := &facts{bits: make([]uint64, i/64+1)}
 		known.bits[i/64] = 1 << (i % 64)
-		if !f.past.has(i) && !removal.past.has(admit) && m.ended(m.union(removal.past, known), made) {
+		races := !f.past.has(i) && !removal.past.has(admit) && counts(f, removal)
+		if races && m.ended(m.union(removal.past, known), made) {
 			return true
 		}
 	}

@@ -113,9 +113,21 @@ func roleCommand(env command.Env, use, short string, grants bool) *cobra.Command
 		message := fmt.Sprintf("%s (node id %s) %s.\n",
 			terminal.Escape(called[0].Title), terminal.Escape(called[0].Name), outcome)
 		fmt.Fprint(env.Out, env.Adapt(message))
+		if !grants {
+			tellOfUnseenDecisions(env, called)
+		}
 		return nil
 	})
 	return cmd
+}
+
+// tellOfUnseenDecisions warns if one of the devices that have just lost their rights was an absent administrator.
+func tellOfUnseenDecisions(env command.Env, devices []chat.Member) {
+	isAbsentAdmin := func(m chat.Member) bool { return m.Admin > 0 && !m.Self && m.State != chat.PeerConnected }
+	if slices.ContainsFunc(devices, isAbsentAdmin) {
+		env.Tell("What that member did as an administrator is undone, unless this computer has already heard of it.",
+			"The history marks such changes when they arrive, and you can repeat them.")
+	}
 }
 
 func removeCommand(env command.Env) *cobra.Command {
@@ -137,6 +149,7 @@ func removeCommand(env command.Env) *cobra.Command {
 		if err := c.RemoveMember(ctx, room, id); err != nil {
 			return err
 		}
+		tellOfUnseenDecisions(env, chat.MembersCalled(members, id))
 		if stopsOrder {
 			env.Tell("The order of messages depends on that member's computer, which is offline. "+
 				"New messages still arrive, but become final only when that computer is online once more.",

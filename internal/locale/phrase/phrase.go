@@ -164,6 +164,7 @@ const (
 	Demote              = "Take back admin rights"
 	DemoteTitle         = "Take back {{.Name}}’s admin rights?"
 	DemoteSure          = "{{.Name}} stays a member, and you can make {{.Name}} an admin again."
+	DemoteUndoes        = "What {{.Name}} did as an admin is undone, unless this computer has already heard of it."
 	DemoteInvites       = "Invites that {{.Name}} made stop working."
 	RemoveTitle         = "Remove {{.Name}}?"
 	RemoveSure          = "{{.Name}} will no longer get messages from “{{.Room}}” or write there. All invites stop working, too. Members who are offline follow this only once they learn of it."

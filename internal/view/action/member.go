@@ -149,6 +149,7 @@ func (s Set) demote(r *chat.Room, m *chat.Member) Action {
 	if slices.Contains(r.Rules, chat.RuleClass) {
 		text = s.Lang.Tr(phrase.DemoteInvites, named(m.Title)) + " " + text
 	}
+	text += " " + s.Lang.Tr(phrase.DemoteUndoes, named(m.Title))
 	return Action{
 		ID:    "demote",
 		Label: s.Lang.Tr(phrase.Demote),

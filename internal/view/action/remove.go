@@ -39,6 +39,9 @@ func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
 		if roster.RemovalStopsOrder(ctx, s.Node, room, members, peer) {
 			d.Notes = append(d.Notes, s.Lang.Tr(phrase.RemoveStopsOrder, about))
 		}
+		if slices.ContainsFunc(members, func(m chat.Member) bool { return m.PeerID == peer && m.Admin > 0 }) {
+			d.Notes = append(d.Notes, s.Lang.Tr(phrase.DemoteUndoes, about))
+		}
 		if now.Settings.Nearby {
 			d.Fields = append(d.Fields, Field{
 				ID:    "hide",

@@ -78,6 +78,9 @@ func awayPeople(members []chat.Member) (away []chat.Person) {
 		}
 	}
 	for i := range members {
+		if m := &members[i]; isUnheardNewcomer(m) {
+			away = append(away, chat.Person{ID: m.PeerID, Name: m.Title})
+		}
 		for _, p := range members[i].People {
 			if !p.Bot && !skip[p.ID] {
 				away, skip[p.ID] = append(away, p), true
@@ -85,6 +88,13 @@ func awayPeople(members []chat.Member) (away []chat.Person) {
 		}
 	}
 	return away
+}
+
+// isUnheardNewcomer reports whether m is an absent computer from which no line has arrived yet. Its user may have voted
+// through another member.
+func isUnheardNewcomer(m *chat.Member) bool {
+	isAway := !m.Self && m.State != chat.PeerConnected
+	return isAway && len(m.People) == 0 && m.LinkedTo == ""
 }
 
 // mayStillVote returns false if the card shows that p has already voted or is not an eligible voter of the

@@ -86,3 +86,14 @@ func TestAComputerUserIsAwayOnlyIfAllTheirDevicesAre(t *testing.T) {
 		t.Errorf("away are %+v", away)
 	}
 }
+
+func TestAwayPeopleIncludesANewcomerFromWhomNoLineHasArrived(t *testing.T) {
+	away := awayPeople([]chat.Member{
+		{Self: true, PeerID: "a"},
+		{State: chat.PeerLeft, Title: "Ana (laptop)", LinkedTo: "a"},
+		{State: chat.PeerLeft, Title: "Dan"},
+	})
+	if len(away) != 1 || away[0].Name != "Dan" {
+		t.Errorf("away are %+v", away)
+	}
+}

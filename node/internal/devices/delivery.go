@@ -45,7 +45,7 @@ func (ds *Devices) askDeliveries(asked map[deviceInRoom]uint64) {
 		for _, r := range ds.rooms.All() {
 			v, key := r.View(), deviceInRoom{d, r.ID}
 			isShared := v.Inside() && slices.Contains(v.Connected, d)
-			if isShared && v.HasAudience() && asked[key] != peer.Session {
+			if isShared && v.EverHadAudience() && asked[key] != peer.Session {
 				asked[key] = peer.Session
 				rooms = append(rooms, r)
 			}
@@ -85,7 +85,7 @@ func (ds *Devices) askDelivery(ctx context.Context, d ordering.DeviceKey, r *rep
 // ServeDelivery tells a linked device which of the person's messages and files in a room are delivered.
 func (ds *Devices) ServeDelivery(ctx context.Context, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
 	r := ds.rooms.Room(req.Room)
-	if r == nil || !ds.Has(d) || !r.View().HasAudience() {
+	if r == nil || !ds.Has(d) || !r.View().EverHadAudience() {
 		return wire.MailReply{}
 	}
 	var out ordering.Encoder

@@ -84,6 +84,9 @@ func (ds *Conversations) repost(
 		return err
 	}
 	key, own := ds.people.KeyOf(row.ClientKey)
+	if own && e.Kind == ordering.LineDecision {
+		return repostTimer(ctx, to, e, key)
+	}
 	p, _ := r.Keyring().Read(e) // nil if it was erased
 	if !own || p == nil {
 		return nil
@@ -111,6 +114,9 @@ func (ds *Conversations) repost(
 	}
 	s := to.StampedEntry(key, e.Kind, row.ClientID, *p)
 	s.WallMS = e.WallMS
+	if e.Kind.Said() {
+		return writeWithTimerOf(ctx, r, to, e.Ref(), s, key)
+	}
 	return to.WriteAndWait(ctx, s)
 }
 

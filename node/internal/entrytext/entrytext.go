@@ -123,8 +123,9 @@ func InPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
 	d, _ := DecisionIn(e)
 	isJoinOfPair := e.Kind == ordering.LineJoined && (l.SenderKey == p.From || l.SenderKey == p.To)
 	enablesMailbox := (d.Deed == ordering.Mailbox || d.Deed == ordering.Settle) && d.On
+	enclosesCopy := d.Deed == ordering.SetTimer && clientid.Merged.Marks(e.Kind, e.Client.ID)
 	switch {
-	case isJoinOfPair, d.Deed == ordering.Appoint, enablesMailbox && asked:
+	case isJoinOfPair, enclosesCopy, d.Deed == ordering.Appoint, enablesMailbox && asked:
 		// A change without a target is not shown.
 		l.Changes = true
 		l.ReplyTo = nil

@@ -89,12 +89,12 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 		m.Mailed = hasSavedReceipt || v.IsMailbox(row.Final.Leader.Device)
 	}
 	// At least one other member has the message if the user wrote it as a guest on that member's device, or
-	// if View.Delivered covers it. A linked device counts as another member only in a room without other people.
+	// if View.Delivered covers it. A linked device counts as another member only in a room that never had other people.
 	writer := row.ID.Origin.Device
 	linked := v.FirstOf(writer) == v.FirstOf(v.Origin.Device) || h.people.Linked.Has(writer) ||
 		v.IsFormerOwnDevice(writer)
 	isOutside := !v.Self && len(v.Member) > 0 // this device has gone, so even one member may be another person
-	mayHaveAudience := v.HasAudience() || isOutside || v.Room.State == chat.Joining
+	mayHaveAudience := v.EverHadAudience() || isOutside || v.Room.State == chat.Joining
 	own := writer == v.Origin.Device || mayHaveAudience && linked
 	elsewhere := !own || row.ID.Seq <= v.Delivered[row.ID.Origin]
 	if elsewhere {

@@ -40,7 +40,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	}
 	addAdminAction(v, &m, &row)
 	if m.Kind.SetsValue() && !m.Change.Overruled {
-		m.Change.Overruled = h.standsBehindWinner(ctx, r, &m, &row)
+		m.Change.Overruled = slices.Contains(v.Overruled, row.ID) || h.standsBehindWinner(ctx, r, &m, &row)
 	}
 	m.Mine = isOwnAdminAction(ctx, r, v, &m, &row) || h.isMine(ctx, row.ClientKey)
 	if m.Mine || onPhone && host.PhoneOf(ctx) != nil {
@@ -123,14 +123,14 @@ func (h *History) addAuthor(ctx context.Context, v *roomview.View, m *chat.Messa
 	}
 	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
 	if h.people.Blocks.Hides(ctx, row.ClientKey) {
-		m.Blocked = !v.Private() || h.FollowsBlock(ctx, v.Meta.ID, row)
+		m.Blocked = !v.Private() || h.followsBlock(ctx, v.Meta.ID, row)
 	}
 	return author.Marks&storage.AuthorPhone != 0
 }
 
-// FollowsBlock reports whether a message was written and has arrived after a linked device blocked its author.
+// followsBlock reports whether a message was written and has arrived after a linked device blocked its author.
 // The time of arrival is checked because the author's clock may be ahead.
-func (h *History) FollowsBlock(ctx context.Context, room ordering.RoomID, row *storage.Row) bool {
+func (h *History) followsBlock(ctx context.Context, room ordering.RoomID, row *storage.Row) bool {
 	if !h.people.Blocks.MadeElsewhereBefore(row.ClientKey, row.WallMS) {
 		return false
 	}

@@ -30,7 +30,9 @@ func (h *History) standsBehindWinner(ctx context.Context, r *replica.Room, m *ch
 	case m.Change.New == chat.RoomDescription, m.Change.New == chat.RoomPicture:
 		rivals, _ = h.host.Store.RoomProfileLinesBefore(ctx, r.ID, m.Change.New, row.Place()) // none after an error
 	}
-	rivals = slices.DeleteFunc(rivals, func(rival storage.Row) bool { return !follows(row, &rival) })
+	rivals = slices.DeleteFunc(rivals, func(rival storage.Row) bool {
+		return !follows(row, &rival) || slices.Contains(v.Overruled, rival.ID)
+	})
 	winner, err := h.host.Store.Latest(ctx, r.ID, append(rivals, *row))
 	if err != nil || winner.Hash == row.Hash {
 		return false

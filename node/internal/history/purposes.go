@@ -29,6 +29,11 @@ func (h *History) addPurpose(ctx context.Context, r *replica.Room, m *chat.Messa
 		// These lines only take a position in the order.
 		m.Kind, m.Change = chat.KindUnknown, chat.Change{}
 		m.Hidden = true
+	case clientid.Merged:
+		if m.Kind == chat.KindTimer && r.View().Private() {
+			m.Kind, m.Change = chat.KindUnknown, chat.Change{}
+			m.Hidden = true
+		}
 	case clientid.RoomProfile:
 		m.Change.New, _, _ = strings.Cut(argument, "/")
 	default:
@@ -52,15 +57,27 @@ func (h *History) namePerson(ctx context.Context, r *replica.Room, m *chat.Messa
 	v := r.View()
 	owner, known := v.Authors.Owner(decision.Device)
 	isByOwner := v.Authors.IsOwnDevice(row.ID.Origin.Device, owner.Person)
-	if !known || isByOwner || !strings.HasPrefix(m.Change.Who, owner.Name+" (") {
+	name, namesDevice := cutNodeID(m.Change.Who, v.Names[decision.Device]) // the owner may have another name by now
+	if !known || isByOwner || !namesDevice {
 		return
 	}
 	hasPlainTitle := func(member dag.Member) bool {
 		return v.Authors.IsOwnDevice(member.Device, owner.Person) && v.TitleOf(member.Device) == owner.Name
 	}
 	if slices.ContainsFunc(v.Members, hasPlainTitle) { // otherwise the suffix tells namesakes apart
-		m.Change.Who = owner.Name
+		m.Change.Who = name
 	}
+}
+
+// cutNodeID removes the suffix that names the device with the given node id from a title, and reports whether it found one.
+// The suffix has the node id, its tag, or both.
+func cutNodeID(title, nodeID string) (name string, found bool) {
+	untagged, _, _ := strings.Cut(nodeID, "~")
+	at := max(strings.LastIndex(title, " ("+untagged), strings.LastIndex(title, " (~"))
+	if at <= 0 {
+		return title, false
+	}
+	return title[:at], true
 }
 
 // addOwnDevice marks a decision as being about its author's own device. If the device belongs to somebody else, it

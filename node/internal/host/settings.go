@@ -93,6 +93,9 @@ const SettingDeleteBy = "delete-by/"
 // Unix milliseconds.
 const SettingBlockedAt = "blocked-at/"
 
+// SettingSpareInvite is followed by a room id. It holds an invite that the user entered while this device seemed to be a member.
+const SettingSpareInvite = "spare-invite/"
+
 // SettingSaidLeft is followed by the id of a direct conversation, and holds a roomview.Departure.
 const SettingSaidLeft = "said-left/"
 

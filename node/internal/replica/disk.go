@@ -167,6 +167,9 @@ func (r *Room) loadLocalState(ctx context.Context) error {
 	if err := r.views.loadSaidLeft(ctx); err != nil {
 		return err
 	}
+	if err := r.joining.loadSpare(ctx); err != nil {
+		return err
+	}
 	if err := r.joining.loadKept(ctx); err != nil {
 		return err
 	}

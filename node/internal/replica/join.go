@@ -80,8 +80,8 @@ type joining struct {
 	views          *views
 	leaving        *pendingLeave
 
-	StallAt time.Time     // when the join counts as stalled
-	spare   invite.Link   // latest invite received while apparently still a member
+	StallAt time.Time // when the join counts as stalled
+	spare   spareInvite
 	Looks   RetrySchedule // retry schedule after a refusal (refused.go)
 	// stalls counts the admissions that came to nothing since the connections had the version stalledAmong. A member that
 	// does not accept this device's removal answers every request with an admission.
@@ -548,9 +548,6 @@ func (j *joining) showEarly(runs ...ordering.Verified) {
 	}
 	j.lines.changedFrom = chat.BeforeAll
 }
-
-// KeepInvite saves an invite for use if this device turns out to have been removed. It never blocks.
-func (r *Room) KeepInvite(l invite.Link) { r.calls.tryPost(func() { r.joining.spare = l }) }
 
 // JoinWith requests admission with the invite l. If an admission is under way, l is used only after that one fails.
 func (r *Room) JoinWith(ctx context.Context, l invite.Link) error {

@@ -19,10 +19,15 @@ import (
 
 // profileField tracks the lines that set one field of the profile.
 type profileField struct {
-	lines  []storage.Row // each origin's last line
-	winner ordering.Hash // zero if no line counts
-	text   string        // the winner's text
+	name   string             // chat.RoomDescription or chat.RoomPicture
+	lines  []storage.Row      // each origin's last line
+	winner ordering.Hash      // zero if no line counts
+	text   string             // the winner's text
+	void   []ordering.EntryID // the lines that were passed over, because their authors were no administrators
 }
+
+// maxVoidLines is how many void lines of one origin are passed over in search of a line that counts.
+const maxVoidLines = 16
 
 // changesProfile reports whether w may change the room's profile.
 func changesProfile(w *storage.Write) bool {
@@ -43,6 +48,7 @@ func (ls *lines) showsProfileChange(e *ordering.Entry) bool {
 func (ls *lines) loadProfile(ctx context.Context) (err error) {
 	fields := map[string]*profileField{chat.RoomDescription: &ls.description, chat.RoomPicture: &ls.picture}
 	for name, f := range fields {
+		f.name = name
 		f.lines, err = ls.Host.Store.RoomProfileLines(ctx, ls.ID, name)
 		if err != nil {
 			return err
@@ -69,15 +75,19 @@ func (ls *lines) profile() (p roomview.Profile) {
 
 // current returns the text of the line that counts for f.
 func (ls *lines) current(f *profileField) string {
-	byAdmins := slices.DeleteFunc(slices.Clone(f.lines), func(row storage.Row) bool {
-		return !ls.state.core.Graph().ByAdministrator(ordering.Ref{EntryID: row.ID, Hash: row.Hash})
-	})
+	var byAdmins []storage.Row
+	f.void = nil
+	for i := range f.lines {
+		if row := ls.lastAuthorized(f, &f.lines[i]); row != nil {
+			byAdmins = append(byAdmins, *row)
+		}
+	}
 	row, err := ls.Host.Store.Latest(ls.state.ctx, ls.ID, byAdmins)
 	switch {
 	case err != nil:
 		ls.Log.Warn("could not read the room's profile", "err", err)
 	case row == nil:
-		*f = profileField{lines: f.lines}
+		f.winner, f.text = ordering.Hash{}, ""
 	case row.Hash != f.winner:
 		e, _, err := ls.Host.Store.Entry(ls.state.ctx, ls.ID, row.ID)
 		if err != nil {
@@ -87,4 +97,22 @@ func (ls *lines) current(f *profileField) string {
 		}
 	}
 	return f.text
+}
+
+// lastAuthorized returns row or the last earlier line of its origin that an administrator wrote, or nil. It adds the lines
+// that it passes over to f.void.
+func (ls *lines) lastAuthorized(f *profileField, row *storage.Row) *storage.Row {
+	for range maxVoidLines {
+		if ls.state.core.Graph().ByAdministrator(ordering.Ref{EntryID: row.ID, Hash: row.Hash}) {
+			return row
+		}
+		f.void = append(f.void, row.ID)
+		earlier, _ := ls.Host.Store.RoomProfileLinesBefore(ls.state.ctx, ls.ID, f.name, row.Place()) // none after an error
+		i := slices.IndexFunc(earlier, func(other storage.Row) bool { return other.ID.Origin == row.ID.Origin })
+		if i < 0 {
+			break
+		}
+		row = &earlier[i]
+	}
+	return nil
 }

@@ -10,9 +10,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/roomview"
-	"tertulia/node/invite"
 	"tertulia/ordering"
-	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -168,27 +166,6 @@ func (s *strangers) setRemoval(e *ordering.Entry) {
 	s.state.removal = e.Ref()
 	s.unlinked = e.Consented()
 	s.removerName = naming.Shown(decision.By, "")
-}
-
-// rejoinWithSpare rejoins with an invite that the user entered before this device learned of its removal, or of that
-// of its admitter. It uses only an invite that is missing from the graph, since those in the graph predate the removal.
-func (j *joining) rejoinWithSpare() {
-	l := j.spare
-	if l.Name == "" || j.state.meta.State != string(chat.Joined) {
-		return
-	}
-	isRejected := j.strangers.removedAdmitter() != ordering.DeviceKey{}
-	if !isRejected && !j.state.isRemoved() {
-		return
-	}
-	j.spare = invite.Link{}
-	self := j.state.self.Device
-	if j.state.core.Graph().CheckInvite(l.PublicKey(), self, self, 0) != dag.UnknownInvite {
-		return
-	}
-	if err := j.joinWith(l); err != nil {
-		j.Log.Warn("could not ask to come back", "err", err)
-	}
 }
 
 // emitRemoved emits an event if this device has been removed since the view old.

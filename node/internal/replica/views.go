@@ -278,9 +278,11 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()
 	v.Strays = g.Strays()
+	if len(v.Strays) > 0 {
+		v.LateStrays = g.LateStrays()
+	}
 	v.Reinstated = g.Reinstated()
 	v.Missed = vs.missedDevices(v)
-	v.Overruled = g.Overruled()
 	v.Rules = entrytext.RulesOf(g)
 	if vs.lines.phoneDecisions.isShared {
 		v.Rules = append(v.Rules, chat.RulePhones)
@@ -291,6 +293,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Timers = timers
 	v.AskLapsed = g.RuleLapsed(ordering.Ask)
 	v.Profile = vs.lines.profile()
+	v.Overruled = slices.Concat(g.Overruled(), vs.lines.description.void, vs.lines.picture.void)
 	vs.presence.Schedule(vs.Host.Now()) // send the known receipts to new members
 }
 
@@ -313,6 +316,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Founder = old.Founder
 	v.Room.Phones = old.Room.Phones
 	v.Strays = old.Strays
+	v.LateStrays = old.LateStrays
 	v.Reinstated = old.Reinstated
 	v.Missed = old.Missed
 	v.Overruled = old.Overruled
@@ -335,7 +339,7 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 	switch {
 	case sameHeld:
 		v.Held = old.Held
-	case v.HasAudience() || v.Meta.State == string(chat.Joining):
+	case v.EverHadAudience() || v.Meta.State == string(chat.Joining):
 		vs.state.core.SetLinked(append(v.LinkedDevices(vs.People.Linked.Has), v.FormerOwnDevices()...))
 		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
 			// The author's own devices do not count as recipients, even before they have named their owner in the room.

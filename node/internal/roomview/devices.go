@@ -184,6 +184,16 @@ func (v *View) HasAudience() bool {
 	return len(v.Member)-len(v.Firsts) > 1 || v.Pair.Kind == chat.Direct && !v.Over()
 }
 
+// EverHadAudience is like HasAudience, but stays true after the other people have gone. Otherwise a message that they never
+// got would count as delivered once a linked device has it.
+func (v *View) EverHadAudience() bool {
+	isOthers := func(m dag.Member) bool {
+		isOwn := m.Device == v.Origin.Device || v.IsFormerOwnDevice(m.Device)
+		return m.Former && !m.Unlinked && !isOwn
+	}
+	return v.HasAudience() || v.Pair.Kind == chat.Direct || slices.ContainsFunc(v.Members, isOthers)
+}
+
 // OnlineTwice returns the number of online devices in excess of one per person.
 func (v *View) OnlineTwice() (count int) {
 	online := func(d ordering.DeviceKey) bool {

@@ -44,7 +44,8 @@ type View struct {
 	Near       []ordering.DeviceKey                      // members with whom this device stays connected, sorted
 	Quick      []ordering.DeviceKey                      // subset of Near that needs fast failure detection
 	Heard      map[ordering.DeviceKey]bool               // members of a large room that are online only via peers
-	Strays     []ordering.DeviceKey                      // members admitted with an invite that was no longer valid
+	Strays     []ordering.DeviceKey                      // members whose admission raced with the end of their invite
+	LateStrays []ordering.DeviceKey                      // those of them that may have come after that end
 	Reinstated map[ordering.DeviceKey]int64              // see dag.Graph.Reinstated
 	Unwanted   []ordering.DeviceKey                      // members that an administrator refused after their admission
 	Founder    ordering.DeviceKey                        // the device that may recover the room

@@ -37,7 +37,7 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 // strays returns the members whose admission is in doubt. It leaves out the devices of the user, of verified people, and
 // of people who also have a device that is not in doubt.
 func (rp *Reporter) strays(ctx context.Context, v *roomview.View) (strays []ordering.Origin) {
-	doubtful := slices.Concat(v.Strays, v.Unwanted)
+	doubtful := slices.Concat(v.LateStrays, v.Unwanted)
 	isVerified := func(a storage.Author) bool { return rp.people.IsVerified(ctx, a.Person) }
 	isUndoubted := func(d ordering.DeviceKey) bool { return !slices.Contains(doubtful, d) }
 	for _, d := range doubtful {

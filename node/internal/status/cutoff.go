@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/roomview"
 )
 
 // How long a room must be cut off before the node reports it. Connecting normally takes less.
@@ -14,6 +15,10 @@ const (
 	joinCutOffAfter = 6 * time.Second // by then, a firewall on the local network has been recognized
 	cutOffAfter     = 30 * time.Second
 )
+
+// lostContactAfter is how long a joined room must be without any other member before the search is suggested. A shorter
+// absence is normal, and no reason for a question.
+const lostContactAfter = 24 * time.Hour
 
 // cutOffs tracks the rooms that are [chat.Room.CutOff]. The zero value is ready to use.
 type cutOffs struct {
@@ -87,12 +92,24 @@ func (rp *Reporter) CheckCutOffs(now time.Time) (changed bool) {
 	_, answered := rp.host.InternetChoice()
 	var rooms []*chat.Room
 	for _, r := range rp.rooms.All() {
-		room := &r.View().Room
-		if room.Waiting.SeeksInviter() || !answered && room.CutOff() {
-			rooms = append(rooms, room)
+		v := r.View()
+		mayNeedSearch := !answered && v.Room.CutOff() && hasLostContact(v, rp.host.Now())
+		if v.Room.Waiting.SeeksInviter() || mayNeedSearch {
+			rooms = append(rooms, &v.Room)
 		}
 	}
 	return rp.cutOffs.update(now, rooms)
+}
+
+// hasLostContact reports whether a room has had other members online, but none of them for lostContactAfter.
+func hasLostContact(v *roomview.View, now time.Time) bool {
+	var last time.Time
+	for d := range v.Member {
+		if seen := v.LastSeen(d); d != v.Origin.Device && seen.After(last) {
+			last = seen
+		}
+	}
+	return len(v.Online) == 0 && !last.IsZero() && now.Sub(last) >= lostContactAfter
 }
 
 // AwaitsTimeout reports whether a room is stalled or cut off, but not for long enough to be reported.

@@ -1,0 +1,110 @@
+package replica
+
+import (
+	"context"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/p2p/wire"
+)
+
+// spareInvite is an invite that arrived while this device still regarded itself as a member. The device may have been removed
+// while it was off, or its admitter may have. It then returns with this invite.
+type spareInvite struct {
+	link     invite.Link
+	isByUser bool                          // the user entered the invite, so it is stored
+	askedIn  map[ordering.DeviceKey]uint64 // the session in which each inviter was asked about this device
+	isNeeded bool                          // an inviter has answered that this device is no member
+}
+
+// KeepInvite keeps a spare invite until the node stops, unless the user has entered one. It never blocks.
+func (r *Room) KeepInvite(l invite.Link) {
+	r.calls.tryPost(func() {
+		if !r.joining.spare.isByUser {
+			r.joining.spare = spareInvite{link: l}
+		}
+	})
+}
+
+// SaveInvite stores a spare invite that the user has entered.
+func (r *Room) SaveInvite(ctx context.Context, l invite.Link) error {
+	return r.calls.do(ctx, func() error {
+		r.joining.spare = usersSpare(l)
+		return r.Host.Store.Put(ctx, r.joining.spareSetting(), []byte(l.String()))
+	})
+}
+
+func usersSpare(l invite.Link) spareInvite {
+	return spareInvite{link: l, isByUser: true, askedIn: map[ordering.DeviceKey]uint64{}}
+}
+
+func (j *joining) spareSetting() string { return host.SettingSpareInvite + j.ID.String() }
+
+func (j *joining) loadSpare(ctx context.Context) error {
+	stored, err := j.Host.Store.Get(ctx, j.spareSetting())
+	if stored != nil {
+		l, _ := invite.Parse(string(stored), time.Time{}) // the link was checked before it was stored
+		j.spare = usersSpare(l)
+	}
+	return err
+}
+
+func (j *joining) dropSpare() {
+	if j.spare.isByUser {
+		if err := j.Host.Store.Put(j.state.ctx, j.spareSetting(), nil); err != nil {
+			j.Log.Warn("could not delete a spare invite", "err", err)
+		}
+	}
+	j.spare = spareInvite{}
+}
+
+// rejoinWithSpare uses the spare invite once this device turns out to be no member. It drops an invite that is in the graph,
+// because that invite predates any removal.
+func (j *joining) rejoinWithSpare() {
+	l, self := j.spare.link, j.state.self.Device
+	if l.Name == "" || j.state.meta.State != string(chat.Joined) {
+		return
+	}
+	isRejected := j.strangers.removedAdmitter() != ordering.DeviceKey{}
+	isOut := isRejected || j.state.isRemoved() || j.spare.isNeeded
+	if !isOut && !j.spare.isByUser {
+		return
+	}
+	hasExpired := !l.Expires.IsZero() && j.Host.Now().After(l.Expires)
+	switch {
+	case hasExpired, j.state.core.Graph().CheckInvite(l.PublicKey(), self, self, 0) != dag.UnknownInvite:
+		j.dropSpare()
+	case isOut:
+		if err := j.joinWith(l); err != nil {
+			j.Log.Warn("could not ask to come back", "err", err)
+		}
+		j.dropSpare()
+	default:
+		j.askUnknownInviters()
+	}
+}
+
+// askUnknownInviters asks the connected devices that the spare invite names, and the graph lacks, whether this device is a
+// member. Such a device cannot push the removal, because this device does not share the room with it.
+func (j *joining) askUnknownInviters() {
+	for _, inviter := range j.spare.link.Peers {
+		session := j.Host.Connections.SessionOf(inviter.Device)
+		isNewSession := session != 0 && session != j.spare.askedIn[inviter.Device]
+		if !isNewSession || j.state.core.Graph().Keeps(inviter.Device) {
+			continue
+		}
+		j.spare.askedIn[inviter.Device] = session
+		l := j.spare.link
+		l.Peers = []invite.Peer{inviter}
+		j.Host.Go(func(ctx context.Context) {
+			reply, _, err := j.askOnce(ctx, l, true)
+			if err == nil && reply.Refused == wire.RefusedDeclined {
+				j.calls.post(ctx, func() { j.spare.isNeeded = true }) //nolint:errcheck // stopping
+			}
+		})
+	}
+}
