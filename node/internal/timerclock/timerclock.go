@@ -77,7 +77,7 @@ func (c *Clock) advance() {
 		if !s.Unchecked && !s.WentBack && s.Corrected < s.Offset && s.Previous == s.Offset {
 			s.Corrected = s.Offset
 		}
-		s.Offsets = s.afterJump(date, expected)
+		s.Offsets = s.afterJump(date, expected, date < s.Floor)
 		c.confirmedAt = time.Time{}
 		// A plausible date that has kept time while the computer was off shows that the date before it was the wrong one.
 		keptTime := s.WentBack && step > 0 && date >= s.Floor
@@ -93,17 +93,20 @@ func (c *Clock) advance() {
 }
 
 // afterJump returns the offsets after the computer was off or its date was set. Timer time has reached at least
-// expected. Of the possible explanations, it takes the one by which the least time has passed.
-func (o Offsets) afterJump(date, expected int64) Offsets {
+// expected. Of the possible explanations, it takes the one by which the least time has passed. isWrong means that the
+// new date is certainly wrong.
+func (o Offsets) afterJump(date, expected int64, isWrong bool) Offsets {
 	candidates := []int64{o.Offset, o.Corrected, o.Previous}
 	slices.Sort(candidates)
 	for _, offset := range candidates {
 		switch {
 		case date+offset < expected-tolerance.Milliseconds():
 		case offset == o.Offset:
-			// The peers' clocks may have been somewhat wrong too, so that the corrected date seems to lie in the past.
+			// The peers' clocks may have been somewhat wrong too, or the date was corrected only in part. The
+			// corrected date then seems to lie in the past.
 			behind, ahead := expected-(date+o.Corrected), date+o.Offset-expected
-			if behind > 0 && behind < min(ahead, maxPeerError.Milliseconds()) {
+			isPlausible := isWrong || behind < maxPeerError.Milliseconds()
+			if behind > 0 && behind < ahead && isPlausible {
 				o.Offset = expected - date
 			}
 			return o
