@@ -614,7 +614,7 @@ func TestMultiPageHistoryIsOrderedAndStopsOnCallbackError(t *testing.T) {
 	}
 }
 
-// carefulNode passes the argument firstUnread of MarkKnownRead to a channel.
+// carefulNode passes the message id in a call of chat.CarefulReading to a channel.
 type carefulNode struct {
 	*apitest.Node
 	known chan string
@@ -622,6 +622,11 @@ type carefulNode struct {
 
 func (n carefulNode) MarkKnownRead(_ context.Context, _, _, firstUnread string) error {
 	n.known <- firstUnread
+	return nil
+}
+
+func (n carefulNode) MarkSeen(_ context.Context, _ string, ids []string) error {
+	n.known <- ids[0]
 	return nil
 }
 
@@ -633,6 +638,9 @@ func TestReadMarkPassesItsConditionToTheNode(t *testing.T) {
 		if err := c.MarkKnownRead(t.Context(), "lobby", "00", id); err != nil || len(n.known) == 0 || <-n.known != id {
 			t.Errorf("the condition %q is lost; error %v", id, err)
 		}
+	}
+	if err := c.MarkSeen(t.Context(), "lobby", []string{"n2/2"}); err != nil || len(n.known) == 0 || <-n.known != "n2/2" {
+		t.Errorf("the seen message is lost; error %v", err)
 	}
 	if err := c.MarkRead(t.Context(), "lobby", "00"); err != nil || len(n.known) > 0 {
 		t.Errorf("a plain mark has a condition; error %v", err)

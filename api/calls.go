@@ -154,11 +154,14 @@ func (s *service) MarkRead(
 	req *connect.Request[pb.MarkReadRequest],
 ) (*connect.Response[pb.MarkReadResponse], error) {
 	room, position := roomRef(req.Msg.GetRoom()), string(req.Msg.GetPosition())
-	isConditional := req.Msg.FirstUnread != nil && s.reading != nil
+	isCareful := s.reading != nil && guest.May(chat.GuestOf(ctx), "MarkRead")
 	var err error
-	if isConditional && guest.May(chat.GuestOf(ctx), "MarkRead") {
+	switch {
+	case isCareful && len(req.Msg.GetSeen()) > 0:
+		err = s.reading.MarkSeen(ctx, room, req.Msg.GetSeen())
+	case isCareful && req.Msg.FirstUnread != nil:
 		err = s.reading.MarkKnownRead(ctx, room, position, req.Msg.GetFirstUnread())
-	} else {
+	default:
 		err = s.node(ctx).MarkRead(ctx, room, position)
 	}
 	return connect.NewResponse(&pb.MarkReadResponse{}), err

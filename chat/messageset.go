@@ -83,9 +83,12 @@ type PhoneReading interface {
 	MarkSetRead(ctx context.Context, room string, read MessageSet) error
 }
 
-// CarefulReading protects messages that arrive while a front end marks a room as read. A [Node] may implement it.
+// CarefulReading lets a front end mark a room as read without covering a message that it has not shown. A [Node] may implement it.
 type CarefulReading interface {
 	// MarkKnownRead is like MarkRead. firstUnread is the Room.FirstUnread that the caller knows. The call has no effect if
 	// position covers another first unread message, such as an older one that has just arrived above the screen.
 	MarkKnownRead(ctx context.Context, room, position, firstUnread string) error
+	// MarkSeen marks only the messages with the given IDs as read, up to MaxPage of them. Their author gets a receipt once
+	// the earlier messages from that computer are read too.
+	MarkSeen(ctx context.Context, room string, ids []string) error
 }

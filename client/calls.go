@@ -315,6 +315,12 @@ func (c *Client) MarkKnownRead(ctx context.Context, room, position, firstUnread 
 	return err
 }
 
+// MarkSeen implements [chat.CarefulReading]. Nodes up to 0.4.0 ignore it.
+func (c *Client) MarkSeen(ctx context.Context, room string, ids []string) error {
+	_, err := call(ctx, c.service.MarkRead, &pb.MarkReadRequest{Room: room, Seen: ids})
+	return err
+}
+
 // ConfirmRead sends the room a read receipt for all messages up to the message id.
 func (c *Client) ConfirmRead(ctx context.Context, room, username, id string) error {
 	_, err := call(ctx, c.service.ConfirmRead, &pb.ConfirmReadRequest{Room: room, Username: username, Id: id})

@@ -653,6 +653,7 @@ func TestDescriptionThatADemotionOverrulesIsMarkedAndTheEarlierOneCounts(t *test
 		ana.workAlone(func() { ana.succeeds(ana.DemoteMember(t.Context(), lobby, "Bob")) })
 		switchOn(ana, bob)
 		time.Sleep(meetingTime)
+		sameLists(len(bob.history()), ana, bob)
 		for _, r := range []*rig{ana, bob} {
 			effective := slices.DeleteFunc(r.lines(), func(m chat.Message) bool {
 				return m.Change.New != chat.RoomDescription || m.Change.Overruled
@@ -660,6 +661,26 @@ func TestDescriptionThatADemotionOverrulesIsMarkedAndTheEarlierOneCounts(t *test
 			if got := r.state(lobby).Description; got != "valid" || len(effective) != 1 {
 				t.Errorf("%s has the description %q, and shows %d effective changes", r.NodeID(), got, len(effective))
 			}
+		}
+	})
+}
+
+func TestSeenMessagesAreReadAlthoughAnEarlierOneIsNot(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		unseen := cid.untilShown(bob.say("above the screen").ID).ID
+		ofBob, ofCid := bob.say("visible").ID, cid.say("visible too").ID
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.MarkSeen(t.Context(), lobby, []string{ofBob, ofCid}))
+		if got := ana.state(lobby); got.Unread != 1 || got.FirstUnread != unseen {
+			t.Errorf("%d messages are unread, from %s on", got.Unread, got.FirstUnread)
+		}
+		cid.untilReadBy(ofCid, "Ana")
+		time.Sleep(meetingTime)
+		if readers := must(bob.Info(t.Context(), lobby, unseen))(t).Readers; len(readers) > 0 {
+			t.Errorf("%v are said to have read the unseen message", readers)
 		}
 	})
 }

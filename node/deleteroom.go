@@ -96,6 +96,11 @@ func (n *Node) deleteIfDue(ctx context.Context, r *replica.Room) (err error) {
 // endRoom stops a room and marks it as dropped on disk. The caller must hold n.rooms.Entering.
 func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 	ctx = context.WithoutCancel(ctx)
+	if ended, _ := r.EndedMembership(ctx); ended != nil { // a room that has stopped is deleted all the same
+		if err := n.host.Store.Put(ctx, host.SettingEndedMembership+r.ID.String(), ended); err != nil {
+			return err
+		}
+	}
 	if err := r.End(ctx); err != nil {
 		return err
 	}
@@ -106,11 +111,10 @@ func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 		Room: r.ID,
 		Meta: &storage.Room{ID: r.ID, State: storage.StateDropped},
 		Put: map[string][]byte{
-			host.SettingDeleted + r.ID.String():     {1},
-			host.SettingLeaving + r.ID.String():     nil,
-			host.SettingDeleteBy + r.ID.String():    nil,
-			host.SettingSpareInvite + r.ID.String(): nil,
-			host.SettingSaidLeft + r.ID.String():    nil,
+			host.SettingDeleted + r.ID.String():  {1},
+			host.SettingLeaving + r.ID.String():  nil,
+			host.SettingDeleteBy + r.ID.String(): nil,
+			host.SettingSaidLeft + r.ID.String(): nil,
 		},
 	})
 }

@@ -363,3 +363,18 @@ func TestLinkedDeviceGivesNoTickAfterTheOtherPersonHasLeft(t *testing.T) {
 		}
 	})
 }
+
+func TestLinkedDeviceAsksAgainAfterARemovalHasRevokedItsInvite(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob := nodes[0], nodes[1]
+		rule(chat.RuleAsk, true, nodes...)
+		laptop := start(t, loopback(t, "laptop"))
+		laptop.succeeds(laptop.LinkDevice(t.Context(), must(bob.LinkCode(t.Context(), ""))(t)))
+		ana.untilNewcomers(1)
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		time.Sleep(time.Minute)
+		ana.wantNewcomers(1)
+	})
+}

@@ -135,3 +135,85 @@ func TestRestoredCreatorGetsOldVoterWarningAndCanRecoverRoom(t *testing.T) {
 		bob.until("the warning ends", func() bool { _, ok := bob.warned(chat.WarnOldVoter); return !ok })
 	})
 }
+
+func TestReturnAfterDeletionThroughAnUnawareMemberOutlastsTheOldLeave(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		room := bob.inner().ID.String()
+		switchOn(bob, cid)
+		time.Sleep(meetingTime)
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(time.Minute)
+		bob.succeeds(bob.DeleteRoom(t.Context(), room, false))
+		cid.stop()
+		switchOn(ana)
+		bob.join(ana.invite(chat.InviteOptions{Uses: 1}))
+		time.Sleep(meetingTime)
+		ana.stop()
+		id := bob.say("back").ID
+		switchOn(cid)
+		time.Sleep(time.Minute)
+		cid.untilShown(id)
+		bob.untilShown(cid.say("welcome").ID)
+		switchOn(ana)
+		for _, r := range nodes {
+			r.untilFinal(id)
+			r.wantMembers(3)
+		}
+	})
+}
+
+func TestInviteEnteredAfterLeavingOnAnotherDeviceBringsThePersonBack(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		laptop.workAlone(func() { laptop.succeeds(laptop.LeaveRoom(t.Context(), lobby)) })
+		time.Sleep(time.Hour)
+		switchOn(desk, bob)
+		must(desk.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t)
+		time.Sleep(meetingTime)
+		switchOff(desk, bob)
+		meetBriefly(laptop, bob)
+		switchOn(desk, bob)
+		time.Sleep(time.Minute)
+		desk.untilShown(bob.say("welcome").ID)
+		switchOn(laptop)
+		laptop.untilInside(lobby)
+		bob.untilShown(laptop.say("thanks").ID)
+	})
+}
+
+func TestDirectRequestArrivesAlthoughEitherPersonHasLeftTheGroup(t *testing.T) {
+	t.Parallel()
+	for leaver := range 2 {
+		inVirtualTime(t, func(t *testing.T) {
+			nodes := allOff(t, "Ana", "Bob", "Cid")
+			ana, bob, cid := nodes[0], nodes[1], nodes[2]
+			var room string
+			ana.workAlone(func() { room, _ = ana.writeTo("Bob", "in private") })
+			r := nodes[leaver]
+			r.workAlone(func() { r.succeeds(r.LeaveRoom(t.Context(), lobby)) })
+			meetBriefly(r, cid)
+			meetBriefly(cid, nodes[1-leaver])
+			switchOn(ana, bob)
+			bob.untilDirect(room, chat.WaitRequest, "in private")
+		})
+	}
+}
+
+func TestLeavingWhileNobodyIsOnlineWaitsForNoHandover(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		for _, r := range allOff(t, "Ana", "Bob", "Cid") {
+			r.workAlone(func() {
+				began := time.Now()
+				r.succeeds(r.LeaveRoom(t.Context(), lobby))
+				if waited := time.Since(began); waited > 0 {
+					t.Errorf("%s waits for %v", r.NodeID(), waited)
+				}
+			})
+		}
+	})
+}

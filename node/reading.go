@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
+	"slices"
 
 	"tertulia/chat"
 	"tertulia/node/internal/history"
@@ -21,6 +22,27 @@ func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
 // MarkKnownRead implements chat.CarefulReading.
 func (n *Node) MarkKnownRead(ctx context.Context, ref, position, firstUnread string) error {
 	return n.markRead(ctx, ref, position, &firstUnread)
+}
+
+// MarkSeen implements chat.CarefulReading.
+func (n *Node) MarkSeen(ctx context.Context, ref string, ids []string) error {
+	if !host.IsOwner(ctx) {
+		return host.ErrPhone
+	}
+	r, err := n.rooms.FindOpen(ctx, ref)
+	if err != nil {
+		return err
+	}
+	var lines []ordering.EntryID
+	for _, id := range ids[:min(len(ids), chat.MaxPage)] {
+		row, err := n.history.Row(ctx, r, id)
+		if err != nil {
+			return err
+		}
+		lines = append(lines, row.ID)
+	}
+	slices.SortFunc(lines, func(a, b ordering.EntryID) int { return cmp.Compare(a.Seq, b.Seq) })
+	return r.MarkSeen(ctx, lines)
 }
 
 func (n *Node) markRead(ctx context.Context, ref, position string, knownUnread *string) error {

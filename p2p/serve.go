@@ -137,7 +137,8 @@ func (v *server) handleRequests() {
 		}
 		return w.Send(&reply)
 	})
-	answer(v, protocolDirect, v.members, func(d ordering.DeviceKey, req *wire.DirectRequest, w *wire.Writer) error {
+	// Only the Handler knows former members, whose requests may still be on their way.
+	answer(v, protocolDirect, anybody, func(d ordering.DeviceKey, req *wire.DirectRequest, w *wire.Writer) error {
 		reply := h.ServeDirect(v.ctx, d, *req)
 		return w.Send(&reply)
 	})

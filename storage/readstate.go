@@ -98,6 +98,28 @@ func (s *Store) lastTentative(
 	return last, err
 }
 
+// MarkSeen takes single lines out of the unread count. It returns those that a receipt can name, because no earlier line of
+// their chain is unread. Lines of one chain must be in ascending order.
+func (s *Store) MarkSeen(ctx context.Context, room ordering.RoomID, lines []ordering.EntryID) (ordering.Vector, error) {
+	ofChain := ` FROM (` + unread(`num, origin, seq`, `-1`) + `) WHERE origin = (SELECT num FROM origins WHERE origin = ?2)`
+	confirmed := ordering.Vector{}
+	err := s.do(ctx, "mark lines as seen", func(t *writer) {
+		for _, id := range lines {
+			values := args{room[:], id.Origin.Bytes(), query.Number(id.Seq)}
+			var num, earlier int64
+			switch {
+			case !t.Find(`SELECT num`+ofChain+` AND seq = ?3`, values, &num):
+			case t.Find(`SELECT num`+ofChain+` AND seq < ?3`, values, &earlier):
+				t.setReadFlag(num, flagIgnored)
+			default:
+				t.setReadFlag(num, flagSeen)
+				confirmed[id.Origin] = id.Seq
+			}
+		}
+	})
+	return confirmed, err
+}
+
 // markEntriesRead marks the unread lines that read covers as seen. The other lines stay unread, wherever they are.
 func (t *writer) markEntriesRead(room ordering.RoomID, read ordering.Vector) {
 	for origin, seq := range read {

@@ -250,7 +250,7 @@ func ChangeWords(m *chat.Message) string {
 	}
 	switch {
 	case m.Change.Overruled && m.Kind.SetsValue():
-		return changed(m) + " (without effect: a change that was made elsewhere counts)"
+		return changed(m) + " (without effect: it conflicts with what was done on another computer)"
 	case m.Change.Overruled:
 		return changed(m) + " (without effect: an administrator decided otherwise on another computer)"
 	}

@@ -72,6 +72,23 @@ func (g *Graph) LastAdmissions(d ordering.DeviceKey, limit int) []ordering.Ref {
 	return g.Admissions(d, limit)
 }
 
+// NewestAdmission returns the effective entry with the highest timestamp that has admitted d, also if d has gone since. For
+// the creator, that may be the genesis. The result is zero for an unknown device.
+func (g *Graph) NewestAdmission(d ordering.DeviceKey) ordering.Ref {
+	m := &g.members
+	var newest *fact
+	for i, f := range m.of(m.all, d) {
+		isNewer := newest == nil || f.at.Compare(newest.at) > 0
+		if admitting(f) && isNewer && m.inEffect(m.all, i) {
+			newest = f
+		}
+	}
+	if newest == nil {
+		return ordering.Ref{}
+	}
+	return newest.ref()
+}
+
 // EverWent reports whether a device has left or was removed at some time.
 func (g *Graph) EverWent(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(g.members.about[d], func(i int) bool {

@@ -213,6 +213,8 @@ type JoinRequest struct {
 	Waits bool
 	// Withdrawn is set together with Look by a joiner whose user has cancelled the request.
 	Withdrawn bool
+	// Ended is the hash of the entry that last admitted the joiner before it left and deleted the room, or zero.
+	Ended ordering.Hash
 }
 
 func (f *JoinRequest) fields(c *coder) {
@@ -234,6 +236,9 @@ func (f *JoinRequest) fields(c *coder) {
 	if c.out != nil || len(c.in.B) > 0 { // likewise
 		c.flag(&f.Waits)
 		c.flag(&f.Withdrawn)
+	}
+	if c.out != nil || len(c.in.B) > 0 { // likewise
+		c.fixed(f.Ended[:])
 	}
 }
 

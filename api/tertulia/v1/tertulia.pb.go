@@ -11599,7 +11599,9 @@ type MarkReadRequest struct {
 	Position []byte                 `protobuf:"bytes,2,opt,name=position,proto3" json:"position,omitempty"`
 	// The room's first unread message as the caller knows it, or "" for none. If this is set, the call has no effect
 	// when `position` covers another first unread message, such as an older one that has just arrived.
-	FirstUnread   *string `protobuf:"bytes,3,opt,name=first_unread,json=firstUnread,proto3,oneof" json:"first_unread,omitempty"`
+	FirstUnread *string `protobuf:"bytes,3,opt,name=first_unread,json=firstUnread,proto3,oneof" json:"first_unread,omitempty"`
+	// If there are any, only the messages with these ids become read, and `position` is ignored.
+	Seen          []string `protobuf:"bytes,4,rep,name=seen,proto3" json:"seen,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11653,6 +11655,13 @@ func (x *MarkReadRequest) GetFirstUnread() string {
 		return *x.FirstUnread
 	}
 	return ""
+}
+
+func (x *MarkReadRequest) GetSeen() []string {
+	if x != nil {
+		return x.Seen
+	}
+	return nil
 }
 
 type MarkReadResponse struct {
@@ -17146,11 +17155,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\fPortraitInfo\x12\x16\n" +
 	"\x06person\x18\x01 \x01(\tR\x06person\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\x03R\aversion\x12\x12\n" +
-	"\x04mine\x18\x03 \x01(\bR\x04mine\"z\n" +
+	"\x04mine\x18\x03 \x01(\bR\x04mine\"\x8e\x01\n" +
 	"\x0fMarkReadRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\bposition\x18\x02 \x01(\fR\bposition\x12&\n" +
-	"\ffirst_unread\x18\x03 \x01(\tH\x00R\vfirstUnread\x88\x01\x01B\x0f\n" +
+	"\ffirst_unread\x18\x03 \x01(\tH\x00R\vfirstUnread\x88\x01\x01\x12\x12\n" +
+	"\x04seen\x18\x04 \x03(\tR\x04seenB\x0f\n" +
 	"\r_first_unread\"\x12\n" +
 	"\x10MarkReadResponse\"j\n" +
 	"\rExportRequest\x12\x12\n" +

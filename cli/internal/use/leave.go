@@ -57,7 +57,7 @@ receive your request for a direct conversation. In a script, it never asks.`,
 		strandsRequest := len(requested) > 0 && !was.Private()
 		if strandsRequest {
 			env.Tell(fmt.Sprintf("Your request for a direct conversation has not reached %s yet.", words.List(requested)),
-				"It can arrive only while you share a room.")
+				"If you also delete this room, the request may never arrive.")
 		}
 		hasConsequences := lastAdmin || servesPhones || strandsRequest || roomtext.IsUndeliveredRequest(&was)
 		if asks && hasConsequences {

@@ -2,8 +2,8 @@ package phrase
 
 // Texts about input whose conversation is not open any more.
 const (
-	RoomGone      = "The conversation {{.Name}} is no longer on this computer"
-	RoomGoneWhy   = "You left it outside this window, for example on another of your computers."
+	RoomGone      = "The conversation {{.Name}} is no longer in your list"
+	RoomGoneWhy   = "You left it outside this window, for example on another of your computers. If this computer still has a copy, you can delete that under Storage in the settings."
 	RoomGoneDraft = "This text was not sent."
 )
 

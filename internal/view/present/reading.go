@@ -23,6 +23,7 @@ type readState struct {
 	skipped  bool      // see Snapshot.Skipped
 	late     string    // ID of the last unread message that set skipped because it was inserted above a visible one
 	lateAt   time.Time // when late was set
+	seen     []string  // the IDs in the last call of MarkSeen
 	answered bool      // the user has sent a message, and the node has not been told of the reading yet
 
 	line   bool   // whether the unread divider is shown
@@ -170,7 +171,11 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.skipped = s.hasPassed(room.FirstUnread)
 	}
 	read := f.Messages
-	looks := s.Seen() && !s.read.skipped && !isJustInserted
+	isWatching := s.Seen() && !isJustInserted && !s.awaitsLinkedMarks()
+	if isWatching && s.read.skipped {
+		s.markVisible(ctx)
+	}
+	looks := isWatching && !s.read.skipped
 	atEnd := !f.Newer && s.follows()
 	if s.read.answered && !f.Newer { // the reader may have turned to another room already
 		looks, atEnd = true, true
@@ -223,6 +228,25 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.upTo = max(s.read.upTo, now.arrival)
 	}
 	return true
+}
+
+// markVisible marks only the visible messages as read, because a read position would also cover unseen ones above them.
+func (s *Session) markVisible(ctx context.Context) {
+	node, ok := s.node.(chat.CarefulReading)
+	if !ok {
+		return
+	}
+	visible := slices.DeleteFunc(slices.Clone(s.viewed()), func(id string) bool {
+		i := s.feed.index(id)
+		return i < 0 || !countsAsUnread(&s.feed.Messages[i])
+	})
+	if len(visible) == 0 || slices.Equal(visible, s.read.seen) {
+		return
+	}
+	s.read.seen = visible
+	if err := node.MarkSeen(ctx, s.feed.room, visible); err != nil && ctx.Err() == nil {
+		slog.Warn("messages not marked as read", "room", s.feed.room, "err", err)
+	}
 }
 
 // sendMark marks the open room as read up to position. If the node ignores the mark because its first unread message is not

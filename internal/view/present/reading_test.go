@@ -1,6 +1,7 @@
 package present
 
 import (
+	"context"
 	"slices"
 	"testing"
 	"time"
@@ -214,5 +215,58 @@ func TestVisibleMessageThatBecomesUnreadIsMarkedAsRead(t *testing.T) {
 	s.Load(t.Context())
 	if s.read.reported.unread != visible[0].ID {
 		t.Error("the read position was not sent again")
+	}
+}
+
+// seeingNode records the calls of MarkSeen.
+type seeingNode struct {
+	Node
+	chat.CarefulReading
+	seen []string
+}
+
+func (n *seeingNode) MarkSeen(_ context.Context, _ string, ids []string) error {
+	n.seen = append(n.seen, ids...)
+	return nil
+}
+
+func TestVisibleMessageIsReadAlthoughAnOlderOneAboveTheScreenIsNot(t *testing.T) {
+	n, s := watchEnd(t)
+	end := len(n.Messages["a"])
+	visible := fakenode.Message(end, "Dan")
+	n.Messages["a"] = append(n.Messages["a"], visible)
+	s.SetInView("a", []string{visible.ID})
+	seeing := &seeingNode{Node: s.node}
+	s.node = seeing
+	insertOlder(n, "a", end-20)
+	s.Load(t.Context())
+	later := s.Now().Add(minLateShown)
+	s.Now = func() time.Time { return later }
+	s.publish(t.Context())
+	s.publish(t.Context())
+	if !slices.Equal(seeing.seen, []string{visible.ID}) {
+		t.Errorf("these messages are marked: %q", seeing.seen)
+	}
+}
+
+func TestDividerAboveABacklogGoesWhenTheMarksOfALinkedDeviceFollow(t *testing.T) {
+	n, s := watchEnd(t)
+	s.latest.Load().Members = []chat.Member{{Self: true, LinkedTo: "laptop"}}
+	var ids []string
+	var last chat.Message
+	for range minBacklog {
+		last = fakenode.Message(len(n.Messages["a"]), "Dan")
+		last.Time = s.Now().Add(-time.Hour)
+		n.Messages["a"] = append(n.Messages["a"], last)
+		ids = append(ids, last.ID)
+	}
+	n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread, r.Last = len(ids), ids[0], &last })
+	s.Load(t.Context())
+	s.SetInView("a", ids)
+	s.publish(t.Context())
+	n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread = 0, "" })
+	s.Load(t.Context())
+	if id := s.read.firstUnread(s.feed.Messages); id != "" {
+		t.Errorf("the divider is above %s", id)
 	}
 }

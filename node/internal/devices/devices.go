@@ -61,6 +61,7 @@ type Devices struct {
 // node applies locally the settings that the person changed on another device.
 type node interface {
 	SetUsername(ctx context.Context, name string) error
+	JoinRoom(ctx context.Context, link string) (chat.Room, error)
 	UseInvite(ctx context.Context, link string) (chat.Room, error)
 	LeaveRoom(ctx context.Context, ref string) error
 	SetRoomSettings(ctx context.Context, ref string, s chat.RoomSettings) error

@@ -34,6 +34,20 @@ func (ds *Devices) recordLeftRooms(ctx context.Context) (errs error) {
 	return errs
 }
 
+// followLeave leaves a room that the person has left on another device at leftMS. If the person has entered an invite on this
+// device since then, it asks to join again.
+func (ds *Devices) followLeave(ctx context.Context, r *replica.Room, leftMS int64) error {
+	link, err := r.InviteEnteredAfter(ctx, leftMS)
+	if err != nil {
+		return err
+	}
+	if err := ds.node.LeaveRoom(ctx, r.ID.String()); err != nil || link == "" {
+		return err
+	}
+	_, err = ds.node.JoinRoom(ctx, link)
+	return err
+}
+
 // findLeaveLine returns the newest line by which the person left a room on another device. It returns nil if there is
 // none, or if a device of the person was admitted after it.
 func (ds *Devices) findLeaveLine(ctx context.Context, r *replica.Room) (*storage.Row, error) {

@@ -114,18 +114,35 @@ func isStaying(v *roomview.View) bool { return v.Inside() && !v.Leaving }
 
 // reopenLostInvites makes this device ask again for the person's rooms whose invites no member knows. The device that
 // wrote such an invite was restored from a backup before it had passed the invite on. Or it wrote no invite, because it
-// did not know yet that this device had left. The same applies to an invite that this device had used before it left.
+// did not know yet that this device had left. The same applies to an invite that is used up, expired or revoked.
 func (ds *Devices) reopenLostInvites(b devicebook.Book) {
 	for _, r := range ds.rooms.All() {
 		v := r.View()
 		key := people.ChoiceOf(people.ChoiceRoom, r.ID)
 		reason := chat.WaitReason(v.Meta.Reason)
-		isLost := v.Meta.State == string(chat.Failed) && (reason == chat.WaitUnknown || reason == chat.WaitUsedUp)
+		isLost := v.Meta.State == string(chat.Failed) && reason == chat.WaitUnknown || hasEndedInvite(v)
 		isOvertaken := reason == chat.WaitInvite && (v.HasLeft(ds.host.Device) || v.Meta.State == roomview.StateLeft)
 		if (isLost || isOvertaken) && b[key].Value == people.Chosen {
 			b.Reopen(key)
 		}
 	}
+}
+
+// hasEndedInvite reports whether joining a room has failed because its invite is no longer valid.
+func hasEndedInvite(v *roomview.View) bool {
+	ends := []chat.WaitReason{chat.WaitUsedUp, chat.WaitExpired, chat.WaitRevoked}
+	return v.Meta.State == string(chat.Failed) && slices.Contains(ends, chat.WaitReason(v.Meta.Reason))
+}
+
+// hasFailedWith reports whether this device has tried the invite l, and found that it has ended. A device that may not invite
+// can only repeat the invite by which it joined.
+func (ds *Devices) hasFailedWith(l invite.Link) bool {
+	r := ds.rooms.Room(l.Room)
+	if r == nil || !hasEndedInvite(r.View()) {
+		return false
+	}
+	tried, err := invite.Parse(r.View().Meta.Invite, time.Time{})
+	return err == nil && tried.Secret == l.Secret
 }
 
 // observeAll records a setting's value for each ID in chosen, and clears the setting for all other IDs.
@@ -253,7 +270,7 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	case kind == people.ChoiceRoom && inside && ds.isStaleRefusal(r.View()):
 		return true, ds.overruleRefusal(ctx, r.View())
 	case kind == people.ChoiceRoom && r != nil && !r.View().IsLeft():
-		return true, ds.node.LeaveRoom(ctx, about)
+		return true, ds.followLeave(ctx, r, e.At)
 	}
 	return kind == people.ChoiceRoom || kind == people.ChoiceLateRefusal, nil
 }
@@ -388,6 +405,9 @@ func (ds *Devices) syncWith(ctx context.Context, d ordering.DeviceKey, told devi
 func (ds *Devices) join(ctx context.Context, told devicebook.Book, links []string) (errs error) {
 	for _, link := range links {
 		l, err := invite.Parse(link, time.Time{})
+		if ds.hasFailedWith(l) {
+			continue
+		}
 		if err == nil {
 			_, err = ds.node.UseInvite(ctx, link)
 		}

@@ -99,7 +99,7 @@ func (ds *Conversations) Addressees(r *replica.Room) map[ordering.DeviceKey]stri
 	if v.Room.Waiting.Reason != chat.WaitConsent || ds.Between(v.Pair.Own, v.Pair.Other) != r {
 		return nil
 	}
-	return ds.rooms.DevicesOf(v.Pair.Other)
+	return ds.rooms.LastDevicesOf(v.Pair.Other)
 }
 
 // deliver sends a request, retrying with backoff until the device takes it or ctx is done.
@@ -159,7 +159,7 @@ func (ds *Conversations) reportsLeft(ctx context.Context, d ordering.DeviceKey, 
 	if _, began := ds.people.KeyOf(pair.From); began {
 		other = pair.To
 	}
-	if ds.rooms.DevicesOf(other)[d] == "" || ds.people.Linked.Has(d) || ds.people.Blocks.Has(other) {
+	if ds.rooms.LastDevicesOf(other)[d] == "" || ds.people.Linked.Has(d) || ds.people.Blocks.Has(other) {
 		return false
 	}
 	leftOnAnyDevice := ds.people.Linked.HasLeft(room)
@@ -182,7 +182,7 @@ func (ds *Conversations) consider(
 	established bool,
 ) bool {
 	first := run.First()
-	homes := ds.rooms.DevicesOf(g.Pair.From)
+	homes := ds.rooms.LastDevicesOf(g.Pair.From)
 	self, maker := ds.host.Device, first.Origin.Device
 	l := invite.Link{Room: entrytext.RoomOf(first), Name: g.Name, Peers: []invite.Peer{{Device: d}}}
 	rand.Read(l.Secret[:])
@@ -207,7 +207,7 @@ func (ds *Conversations) consider(
 	if !fromRequester {
 		return false
 	}
-	forThisDevice := homes[self] == "" && ds.rooms.DevicesOf(g.Pair.To)[self] != ""
+	forThisDevice := homes[self] == "" && ds.rooms.LastDevicesOf(g.Pair.To)[self] != ""
 	if !forThisDevice || ds.people.Blocks.Has(g.Pair.From) {
 		return false
 	}
@@ -317,5 +317,5 @@ func (ds *Conversations) Expects(r *replica.Room, d ordering.DeviceKey) bool {
 	if !takesPart || v.Pair.Blocked || v.Former(d) {
 		return false
 	}
-	return ds.Between(v.Pair.Own, v.Pair.Other) == r && ds.rooms.DevicesOf(v.Pair.Other)[d] != ""
+	return ds.Between(v.Pair.Own, v.Pair.Other) == r && ds.rooms.LastDevicesOf(v.Pair.Other)[d] != ""
 }

@@ -126,7 +126,7 @@ func (ds *Conversations) delivered(v *roomview.View) bool {
 	if len(v.Mailboxes) > 0 {
 		return false
 	}
-	homes := ds.rooms.DevicesOf(v.Pair.Other)
+	homes := ds.rooms.LastDevicesOf(v.Pair.Other)
 	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return homes[m.Device] != "" && !v.Ours(m.Device) })
 }
 

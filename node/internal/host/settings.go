@@ -93,8 +93,13 @@ const SettingDeleteBy = "delete-by/"
 // Unix milliseconds.
 const SettingBlockedAt = "blocked-at/"
 
-// SettingSpareInvite is followed by a room id. It holds an invite that the user entered while this device seemed to be a member.
+// SettingSpareInvite is followed by a room id. It holds the time, in Unix milliseconds, and the link of an invite that the user
+// entered while this device seemed to be a member.
 const SettingSpareInvite = "spare-invite/"
+
+// SettingEndedMembership is followed by the id of a deleted room. It holds the hashes of this device's last Admit and Leave.
+// The key has no slash, so that it survives the deletion.
+const SettingEndedMembership = "ended-membership "
 
 // SettingSaidLeft is followed by the id of a direct conversation, and holds a roomview.Departure.
 const SettingSaidLeft = "said-left/"

@@ -148,6 +148,26 @@ func (g *Registry) DevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]string
 	return homes
 }
 
+// LastDevicesOf is like DevicesOf. If that finds none, it returns the devices that p had in the groups that either person has
+// left, except for removed ones. A request for a direct conversation can thus arrive after its author has left the group.
+func (g *Registry) LastDevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
+	homes := g.DevicesOf(p)
+	if len(homes) > 0 {
+		return homes
+	}
+	unlinked := g.UnlinkedDevices()
+	for _, r := range g.All() {
+		v := r.View()
+		for _, m := range v.Members {
+			isExcluded := v.Private() || m.Removed || unlinked[m.Device]
+			if !isExcluded && v.Authors.IsOwnDevice(m.Device, p) {
+				homes[m.Device], _ = v.Authors.NameOf(m.Device, p)
+			}
+		}
+	}
+	return homes
+}
+
 // UnlinkedDevices returns the devices that their owners have removed from any room.
 func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]bool {
 	unlinked := make(map[ordering.DeviceKey]bool)

@@ -74,7 +74,8 @@ type Joiner struct {
 	person string             // name of the device's user, or ""
 	waits  bool               // see wire.JoinRequest.Waits
 
-	withdraws bool // see wire.JoinRequest.Withdrawn
+	withdraws bool          // see wire.JoinRequest.Withdrawn
+	ended     ordering.Hash // see wire.JoinRequest.Ended
 
 	// The signed parts of the request, which let any member verify it.
 	instance   ordering.Instance
@@ -95,6 +96,7 @@ func JoinerOf(req wire.JoinRequest, node string, asked ordering.DeviceKey) Joine
 		person:     naming.Shown(req.Person, ""),
 		waits:      req.Waits,
 		withdraws:  req.Withdrawn,
+		ended:      req.Ended,
 		instance:   req.Origin.Instance,
 		signedName: req.Name,
 		signedMS:   req.TimeMS,
@@ -136,6 +138,8 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 	case g.IsMember(c.Device) && r.Host.Mailbox && !slices.ContainsFunc(r.keys.Grants, grantsToJoiner):
 		// This mailbox has no key grant for the device yet (M2).
 		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator}
+	case g.IsMember(c.Device) && c.ended == g.NewestAdmission(c.Device).Hash:
+		r.admitAgain(c, answer)
 	case g.IsMember(c.Device):
 		answer <- r.welcome()
 	case r.Directs.Expects(r, c.Device) && g.CheckInvite(c.Invite, r.self.Device, c.Device, 0) == dag.UnknownInvite:

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/receipts"
 	"tertulia/node/internal/roomview"
@@ -184,4 +185,18 @@ func (r *Room) ConfirmTentative(ctx context.Context, key ed25519.PrivateKey, nam
 		return err
 	}
 	return r.ConfirmEntries(ctx, key, name, read)
+}
+
+// MarkSeen marks single lines as read, and sends the receipt of the node's own person for them.
+func (r *Room) MarkSeen(ctx context.Context, lines []ordering.EntryID) error {
+	confirmed, err := r.Host.Store.MarkSeen(ctx, r.ID, lines)
+	if err != nil {
+		return err
+	}
+	r.Host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
+	return r.calls.post(ctx, func() {
+		if own, ok := r.People.Profile(); ok && r.presence.sharesReading() {
+			r.presence.confirmEntries(r.Host.Now(), own.Key, own.Name, confirmed)
+		}
+	})
 }

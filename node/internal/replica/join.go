@@ -270,6 +270,7 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 			Waits:  true,
 
 			Withdrawn: v.Leaving,
+			Ended:     j.endedMembership(ctx).admit,
 		}
 		copy(req.Proof[:], ed25519.Sign(l.Key(), JoinProof(req, admitter)))
 		return req

@@ -27,7 +27,7 @@ func (r *Room) Resign(ctx context.Context) error {
 	if inside {
 		defer r.endHandOver(ctx)
 		v := r.View()
-		alone := len(v.Connected) == 0 && len(v.Member) == 1 // no other member can take over voting
+		alone := len(v.Connected) == 0 // no other member can take over voting
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
 			return err
 		}
@@ -79,6 +79,11 @@ func (r *Room) learnDeparture(e *ordering.Entry) bool {
 		return false
 	}
 	if len(r.peers) > 0 || r.core.Graph().HoldsRef(e.Ref()) {
+		return false
+	}
+	ended := r.joining.endedMembership(r.ctx)
+	wasAdmittedAgain := r.core.Graph().NewestAdmission(r.device).Hash != ended.admit
+	if e.Hash() == ended.leave && wasAdmittedAgain {
 		return false
 	}
 	r.followOldLeave(e)

@@ -39,9 +39,10 @@ func isOfProfile(e *ordering.Entry) bool {
 	return e.Client != nil && clientid.RoomProfile.Marks(e.Kind, e.Client.ID)
 }
 
-// showsProfileChange reports whether e changes the profile and so gets a line in the history.
+// showsProfileChange reports whether e changes the profile and so gets a line in the history. That includes an overruled
+// change, because the history must not depend on the order of arrival.
 func (ls *lines) showsProfileChange(e *ordering.Entry) bool {
-	return isOfProfile(e) && ls.state.pair == ordering.Pair{} && ls.state.core.Graph().ByAdministrator(e.Ref())
+	return isOfProfile(e) && ls.state.pair == ordering.Pair{} && ls.state.core.Graph().HadOffice(e.Ref())
 }
 
 // loadProfile reads the lines that may determine the room's profile.

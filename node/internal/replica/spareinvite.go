@@ -2,6 +2,9 @@ package replica
 
 import (
 	"context"
+	"fmt"
+	"strconv"
+	"strings"
 	"time"
 
 	"tertulia/chat"
@@ -13,7 +16,7 @@ import (
 )
 
 // spareInvite is an invite that arrived while this device still regarded itself as a member. The device may have been removed
-// while it was off, or its admitter may have. It then returns with this invite.
+// while it was off, or its admitter may have, or its user may have left on another device. It then returns with this invite.
 type spareInvite struct {
 	link     invite.Link
 	isByUser bool                          // the user entered the invite, so it is stored
@@ -34,7 +37,8 @@ func (r *Room) KeepInvite(l invite.Link) {
 func (r *Room) SaveInvite(ctx context.Context, l invite.Link) error {
 	return r.calls.do(ctx, func() error {
 		r.joining.spare = usersSpare(l)
-		return r.Host.Store.Put(ctx, r.joining.spareSetting(), []byte(l.String()))
+		stored := fmt.Appendf(nil, "%d %s", r.Host.Now().UnixMilli(), l.String())
+		return r.Host.Store.Put(ctx, r.joining.spareSetting(), stored)
 	})
 }
 
@@ -44,25 +48,33 @@ func usersSpare(l invite.Link) spareInvite {
 
 func (j *joining) spareSetting() string { return host.SettingSpareInvite + j.ID.String() }
 
-func (j *joining) loadSpare(ctx context.Context) error {
+// storedSpare returns the invite that SaveInvite has stored, or "", and when the user entered it.
+func (j *joining) storedSpare(ctx context.Context) (link string, enteredMS int64, err error) {
 	stored, err := j.Host.Store.Get(ctx, j.spareSetting())
-	if stored != nil {
-		l, _ := invite.Parse(string(stored), time.Time{}) // the link was checked before it was stored
+	digits, link, _ := strings.Cut(string(stored), " ")
+	enteredMS, _ = strconv.ParseInt(digits, 10, 64) // 0 if nothing is stored
+	return link, enteredMS, err
+}
+
+// InviteEnteredAfter returns the spare invite that the user has entered after a time in Unix milliseconds, or "".
+func (r *Room) InviteEnteredAfter(ctx context.Context, atMS int64) (string, error) {
+	link, enteredMS, err := r.joining.storedSpare(ctx)
+	if enteredMS <= atMS {
+		return "", err
+	}
+	return link, err
+}
+
+func (j *joining) loadSpare(ctx context.Context) error {
+	link, _, err := j.storedSpare(ctx)
+	if link != "" {
+		l, _ := invite.Parse(link, time.Time{}) // the link was checked before it was stored
 		j.spare = usersSpare(l)
 	}
 	return err
 }
 
-func (j *joining) dropSpare() {
-	if j.spare.isByUser {
-		if err := j.Host.Store.Put(j.state.ctx, j.spareSetting(), nil); err != nil {
-			j.Log.Warn("could not delete a spare invite", "err", err)
-		}
-	}
-	j.spare = spareInvite{}
-}
-
-// rejoinWithSpare uses the spare invite once this device turns out to be no member. It drops an invite that is in the graph,
+// rejoinWithSpare uses the spare invite once this device turns out to be no member. It ignores an invite that is in the graph,
 // because that invite predates any removal.
 func (j *joining) rejoinWithSpare() {
 	l, self := j.spare.link, j.state.self.Device
@@ -77,12 +89,12 @@ func (j *joining) rejoinWithSpare() {
 	hasExpired := !l.Expires.IsZero() && j.Host.Now().After(l.Expires)
 	switch {
 	case hasExpired, j.state.core.Graph().CheckInvite(l.PublicKey(), self, self, 0) != dag.UnknownInvite:
-		j.dropSpare()
+		j.spare = spareInvite{}
 	case isOut:
 		if err := j.joinWith(l); err != nil {
 			j.Log.Warn("could not ask to come back", "err", err)
 		}
-		j.dropSpare()
+		j.spare = spareInvite{}
 	default:
 		j.askUnknownInviters()
 	}

@@ -3,6 +3,7 @@ package replica
 import (
 	"context"
 	"log/slog"
+	"slices"
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
@@ -75,6 +76,12 @@ func (s *strangers) pushAdmissions(to ...ordering.DeviceKey) {
 	chain := g.LastAdmissions(self, maxIntroduction)
 	if len(chain) > 0 && g.EverWent(self) {
 		chain = append(g.Appointments(chain[len(chain)-1], maxIntroduction), chain...)
+	}
+	// An admission that repeats an older one matters to a member that has a Leave entry which this device lacks (comeback.go).
+	newest := g.NewestAdmission(self)
+	if g.IsMember(self) && newest.Origin.Device != self && !slices.Contains(chain, newest) {
+		chain = append(chain, g.Admissions(newest.Origin.Device, maxIntroduction)...)
+		chain = append(chain, newest)
 	}
 	for _, at := range chain {
 		s.pushEntry(at, to...)

@@ -263,8 +263,10 @@ func (w *world) answerPrompts() {
 		}
 	}
 	for _, s := range w.screens() {
-		// Each removed computer of a person needs an invite to come back.
-		isLeftOut := s.model.members[s.device.person] && s.Waiting.Reason == chat.WaitRemoved
+		// Each removed computer of a person needs an invite to come back. A later removal revokes the invite that it may
+		// have got from a linked device, and its screen then says to ask for another.
+		hasLostInvite := s.Waiting.Reason == chat.WaitRevoked && s.model.removed[s.device.person]
+		isLeftOut := s.model.members[s.device.person] && (s.Waiting.Reason == chat.WaitRemoved || hasLostInvite)
 		needsInvite := isLeftOut || s.isMember() && s.isUnaccepted()
 		if needsInvite && time.Since(w.reunitedAt) > promptDelay {
 			w.inviteAgain(s)

@@ -57,19 +57,25 @@ func (d *Dialogs) confirmLeave(room chat.Room, title, words, act string) {
 	kit.SetVisible(erase, room.State != chat.Archived) // an archive's data is always deleted
 	d.Confirm(title, words, act, func(s *kit.Sheet) {
 		s.Hide()
-		d.OnLeave()
-		d.Leave(room.ID, d.leaveCall(room.ID), func(err error) {
-			d.Notice.Fail(err)
-			if err == nil && erase.Checked {
-				d.deleteLeft(room.ID)
-			}
-		})
+		if erase.Checked {
+			d.leaveAndDelete(room.ID)
+		} else {
+			d.leave(room.ID)
+		}
 	}, erase)
 }
 
-// deleteLeft deletes the data of a room that was left just now. If the node postpones that, a notice says so.
-func (d *Dialogs) deleteLeft(room string) {
-	d.Calls.Do(func(ctx context.Context) error { return d.Node.DeleteRoom(ctx, room, false) }, func(err error) {
+// leaveAndDelete leaves a room and deletes its data. If the node postpones the deletion, a notice says so.
+func (d *Dialogs) leaveAndDelete(room string) {
+	call := func(ctx context.Context) error {
+		ctx = context.WithoutCancel(ctx) // the room has gone from the list, so the user may quit at once
+		if err := d.Node.LeaveRoom(ctx, room); err != nil {
+			return err
+		}
+		return d.Node.DeleteRoom(ctx, room, false)
+	}
+	d.OnLeave()
+	d.Leave(room, call, func(err error) {
 		if chat.CodeOf(err) == chat.CodeConflict {
 			d.Notice.Info(kit.Tr(phrase.DeleteLater), "")
 			return

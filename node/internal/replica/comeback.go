@@ -1,0 +1,59 @@
+package replica
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/node/internal/host"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/p2p/wire"
+)
+
+// A device that has left and deleted a room cannot pass its Leave entry on. If it returns through a member that lacks that
+// entry, the member must admit it again. Otherwise the entry would end the new membership when it arrives
+// (docs/protocol/members.md#leaving).
+
+// endedMembership identifies the membership that a device had ended before it deleted a room. It is zero if there is none.
+type endedMembership struct {
+	admit, leave ordering.Hash
+}
+
+// EndedMembership returns the value of the setting host.SettingEndedMembership for a room that is about to be deleted. It
+// returns nil if the room has no Leave entry of this device.
+func (r *Room) EndedMembership(ctx context.Context) ([]byte, error) {
+	return ask(ctx, r.calls, func() []byte {
+		g := r.core.Graph()
+		leave, hasLeft := g.Departure(r.device)
+		if !hasLeft {
+			return nil
+		}
+		admit := g.NewestAdmission(r.device)
+		return slices.Concat(admit.Hash[:], leave.Hash[:])
+	})
+}
+
+func (j *joining) endedMembership(ctx context.Context) endedMembership {
+	stored, _ := j.Host.Store.Get(ctx, host.SettingEndedMembership+j.ID.String()) // none after an error
+	if len(stored) != 2*ordering.HashSize {
+		return endedMembership{}
+	}
+	return endedMembership{admit: ordering.Hash(stored), leave: ordering.Hash(stored[ordering.HashSize:])}
+}
+
+// admitAgain handles the request of a device that is a member here, but says that it has left since its last admission.
+func (r *Room) admitAgain(c Joiner, answer chan<- wire.JoinReply) {
+	if c.withdraws {
+		answer <- wire.JoinReply{Refused: wire.RefusedDeclined}
+		return
+	}
+	problem := r.core.Graph().CheckInvite(c.Invite, r.device, c.Device, r.Host.Now().UnixMilli())
+	if problem == "" && r.Host.Mailbox { // a mailbox cannot write entries (M1)
+		problem = dag.NeedsCreator
+	}
+	if problem != "" {
+		answer <- wire.JoinReply{Refused: string(problem)}
+		return
+	}
+	r.writeAdmit(c, answer)
+}
