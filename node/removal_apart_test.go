@@ -376,3 +376,45 @@ func TestAdministratorDoesNotBringBackItsOwnRemovedDevice(t *testing.T) {
 		laptop.wantState(chat.Joined, chat.WaitRemoved)
 	})
 }
+
+func TestInviteThatWasMadeUnawareOfARemovalIsNotReused(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		laptop.workAlone(func() { laptop.invite(chat.InviteOptions{}) })
+		desk.workAlone(func() { desk.succeeds(desk.RemoveMember(t.Context(), lobby, "Bob")) })
+		switchOn(desk, laptop, bob)
+		time.Sleep(meetingTime)
+		bob.join(laptop.invite(chat.InviteOptions{}))
+		bob.untilShown(laptop.say("welcome back").ID)
+	})
+}
+
+func TestLastWordsAndLeaveThatOnlyARemovedMemberHasReachTheOthers(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		bob.stop() // with at most two computers on, Ana keeps the only vote, and has no other reason to talk to Cid
+		cid := start(t, loopback(t, "Cid"))
+		called(map[*rig]string{cid: "Cid"})
+		cid.join(ana.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		cid.stop()
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		ana.stop()
+		switchOn(bob, cid)
+		bob.untilShown(cid.say("are you going?").ID)
+		id := cid.untilShown(bob.say("goodbye").ID).ID
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		bob.stop()
+		cid.say("nobody has seen this")
+		switchOn(ana)
+		ana.untilShown(id)
+		time.Sleep(time.Minute)
+		ana.wantMembers(1)
+		if slices.ContainsFunc(ana.history(), func(m chat.Message) bool { return m.Text == "nobody has seen this" }) {
+			t.Error("Ana has taken a message that no member has seen")
+		}
+	})
+}

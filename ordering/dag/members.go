@@ -2,6 +2,7 @@ package dag
 
 import (
 	"slices"
+	"sort"
 
 	"tertulia/ordering"
 )
@@ -87,6 +88,17 @@ func (g *Graph) NewestAdmission(d ordering.DeviceKey) ordering.Ref {
 		return ordering.Ref{}
 	}
 	return newest.ref()
+}
+
+// UnawareOf returns, for every chain, the number of its entries that do not have the given removal in their causal past.
+func (g *Graph) UnawareOf(removal ordering.Ref) ordering.Vector {
+	at := slices.IndexFunc(g.members.list, func(f fact) bool { return f.hash == removal.Hash })
+	unaware := make(ordering.Vector, len(g.chains))
+	for origin, chain := range g.chains {
+		knows := func(i int) bool { return at >= 0 && chain[i].past != nil && chain[i].past.has(at) }
+		unaware[origin] = uint64(sort.Search(len(chain), knows))
+	}
+	return unaware
 }
 
 // EverWent reports whether a device has left or was removed at some time.

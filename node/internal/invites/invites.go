@@ -108,7 +108,7 @@ func (r Manager) OpenInvite(
 		known, own := secrets[open.Key]
 		unlimited := open.Uses == 0 && o.Uses == 0
 		reusable := own && unlimited && r.lasts(open, o.Expires)
-		if reusable && !slices.Contains(not, open.Key) {
+		if reusable && !slices.Contains(not, open.Key) && !r.missesRemoval(ctx, open.Key) {
 			return open.Invite, known, nil
 		}
 	}
@@ -123,6 +123,21 @@ func (r Manager) OpenInvite(
 	err = r.Host.Store.Put(ctx, r.SecretAt(i.Key), secret[:])
 	r.Host.Notify(chat.Changes{Node: true}) // the invite can now be announced in the public DHT
 	return i, secret, err
+}
+
+// missesRemoval reports whether a new invite could readmit a removed device, and the given one cannot. That is so if this
+// administrator made it without knowing of the removal.
+func (r Manager) missesRemoval(ctx context.Context, key ordering.InviteKey) bool {
+	v, self := r.View(), r.Host.Device
+	if !v.IsAdmin(self) {
+		return false
+	}
+	misses, err := replica.Inspect(ctx, r.Room, func(c *core.Core) bool {
+		return slices.ContainsFunc(v.Members, func(m dag.Member) bool {
+			return m.Removed && c.Graph().CheckInvite(key, self, m.Device, 0) == dag.Removed
+		})
+	})
+	return misses || err != nil
 }
 
 // lasts reports whether i expires at about the same time as a new invite with the given lifetime would.

@@ -55,6 +55,9 @@ func (s *strangers) pushRemovals() {
 		if removed {
 			s.expelled[d] = p.Session
 			s.pushRemoval(at, d)
+			if s.state.keepsRoom() {
+				s.onRemovedPeer(d, at)
+			}
 		} else if at, left := g.Departure(d); left {
 			s.expelled[d] = p.Session
 			s.pushEntry(at, d)

@@ -224,6 +224,7 @@ func (r *Room) buildComponents() {
 		calls:    r.calls,
 		keys:     r.keys,
 	}
+	r.strangers.onRemovedPeer = r.transfers.fetchLeftBehind
 	r.leaving = &pendingLeave{ID: r.ID, store: r.Host.Store}
 	r.orphans = &orphans{
 		ID:        r.ID,

@@ -36,6 +36,8 @@ type strangers struct {
 	Log   *slog.Logger
 	state *shared
 
+	onRemovedPeer func(d ordering.DeviceKey, removal ordering.Ref) // called once per connection of a removed device
+
 	introduced map[ordering.DeviceKey]uint64  // session in which each peer was sent our introduction
 	expelled   map[ordering.DeviceKey]uint64  // session in which each removed peer was sent its removal
 	Vouched    map[ordering.DeviceKey]voucher // provisionally accepted devices, not yet members in the graph
