@@ -40,7 +40,9 @@ func (as *attestations) carry(a *ordering.Attestation) {
 	if err != nil || state.Index != a.FinalIndex {
 		return
 	}
-	renews := a.FinalIndex == as.provenIndex() && as.hasUnseatedSigner() && as.trusts(a)
+	// The new leader's attestation can overtake the record that ends the seat of a replica which is stopping.
+	mayBeOutdated := as.hasUnseatedSigner() || as.signedToStop
+	renews := a.FinalIndex == as.provenIndex() && mayBeOutdated && as.trusts(a)
 	if a.FinalIndex <= as.provenIndex() && !renews {
 		return
 	}
@@ -89,14 +91,24 @@ func (as *attestations) hasUnseatedSigner() bool {
 	return as.proven != nil && !as.log.MayHaveSeat(as.proven.From.Device)
 }
 
-// isOwed reports whether this member cannot prove all of its final list, and a connected leader is about to attest it.
+// isOwed reports whether this member cannot prove all of its final list, and a connected replica is about to attest it.
 func (as *attestations) isOwed() bool {
 	leader := as.peers.leader()
 	status := as.peers.statusOf(leader)
 	leaderAttests := status != nil && status.Carries && as.peers.reachable(leader)
 	needsRenewal := as.signedToStop && as.hasUnseatedSigner()
 	lacksProof := as.provableIndex() < as.list.Index() || needsRenewal
-	return leaderAttests && lacksProof && as.graph.IsMember(as.cfg.Self.Device)
+	mayArrive := leaderAttests || as.peerProvesMore()
+	return mayArrive && lacksProof && as.graph.IsMember(as.cfg.Self.Device)
+}
+
+// peerProvesMore reports whether a connected member can prove more of the final list than this replica.
+func (as *attestations) peerProvesMore() bool {
+	return slices.ContainsFunc(as.peers.instances(), func(v ordering.Origin) bool {
+		s := as.peers.statusOf(v)
+		isUsable := s != nil && as.graph.IsMember(v.Device) && as.peers.reachable(v)
+		return isUsable && s.Attested > as.provableIndex()
+	})
 }
 
 // offerAwaited passes the awaited snapshot to the control log when that is due, and a peer can supply its final list.

@@ -224,7 +224,7 @@ func (c *Core) Erase(released ordering.Released) {
 }
 
 // MayLeave reports whether this replica can shut down now. It is false while leadership, or one of only two
-// votes, can still be handed to a peer, and while the leader has yet to attest the last final positions (P15).
+// votes, can still be handed to a peer, and while a peer has yet to attest the last final positions (P15).
 func (c *Core) MayLeave() bool {
 	if c.finality != nil && c.finality.attestations.isOwed() {
 		return false

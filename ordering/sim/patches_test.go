@@ -47,6 +47,20 @@ var patches = []struct {
 		scene: "p14_vote_after_the_backup",
 	},
 	{
+		bug:   "P15: a replica that stops ignores a renewal until it has lost its seat",
+		file:  "room/carry.go",
+		right: "|| as.signedToStop",
+		wrong: "",
+		scene: "p15_renewal_overtakes_record",
+	},
+	{
+		bug:   "P15: a replica that stops waits only for a leader's attestation",
+		file:  "room/carry.go",
+		right: "|| as.peerProvesMore()",
+		wrong: "",
+		scene: "p15_stop_waits_for_member",
+	},
+	{
 		bug:   "P10: a candidate with outdated seats gets no records",
 		file:  "room/election.go",
 		right: "f.peers.knownOf(from).electsAt = f.now",
