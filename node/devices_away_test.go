@@ -378,3 +378,22 @@ func TestLinkedDeviceAsksAgainAfterARemovalHasRevokedItsInvite(t *testing.T) {
 		ana.wantNewcomers(1)
 	})
 }
+
+func TestDirectConversationEndsThroughTheDeviceThatOnlyFollowedTheLeave(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		desk, bob, cid := nodes[0], nodes[1], nodes[2]
+		laptop := desk.linkNew("laptop")
+		room, _ := desk.writeTo("Bob", "oi")
+		bob.untilDirect(room, chat.WaitRequest, "oi")
+		bob.succeeds(bob.AnswerRequest(t.Context(), room, true))
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop, bob, cid)
+		laptop.workAlone(func() { laptop.succeeds(laptop.LeaveRoom(t.Context(), room)) })
+		meetBriefly(laptop, cid)
+		meetBriefly(cid, desk)
+		switchOn(desk, bob)
+		bob.until("the conversation is over", func() bool { return bob.state(room).Waiting.Reason == chat.WaitOver })
+	})
+}

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
@@ -91,18 +92,23 @@ func (rc Recognizer) Serve(ctx context.Context, peer ordering.DeviceKey, req wir
 	return wire.MailReply{}
 }
 
-// candidates returns the groups in which peer may be a member whose admission this node lacks. Only an absent member can
-// have admitted somebody unnoticed.
+// candidates returns the rooms in which peer may be a member whose admission this node lacks, the groups first. Only an absent
+// member can have admitted somebody unnoticed. In a direct conversation, each person may have linked a device.
 func (rc Recognizer) candidates(peer ordering.DeviceKey) (rooms []*replica.Room) {
+	var direct []*replica.Room
 	for _, r := range slices.Backward(rc.Rooms.All()) {
 		v := r.View()
-		isOwnGroup := v.Inside() && !v.Private()
 		isKnown := v.Keeps(peer) || v.Former(peer)
-		if isOwnGroup && !isKnown && rc.hasAbsentMember(v) && len(rooms) < maxGroups {
+		switch {
+		case !v.Inside() || isKnown || !rc.hasAbsentMember(v):
+		case !v.Private():
 			rooms = append(rooms, r)
+		case v.Pair.Kind == chat.Direct && !v.Bars(peer):
+			direct = append(direct, r)
 		}
 	}
-	return rooms
+	rooms = append(rooms, direct...)
+	return rooms[:min(len(rooms), maxGroups)]
 }
 
 func (rc Recognizer) hasAbsentMember(v *roomview.View) bool {

@@ -194,7 +194,9 @@ func reachesOtherPeers(old, v *roomview.View) bool {
 	if slices.ContainsFunc(v.Connected, isNewMember) {
 		return true
 	}
-	return !sameSources || len(v.Heard) > len(old.Heard) || v.Inside() != old.Inside()
+	hasNewcomer := len(v.Member) > len(old.Member) // a file may now be worth carrying
+	hearsMore := len(v.Heard) > len(old.Heard)
+	return !sameSources || hasNewcomer || hearsMore || v.Inside() != old.Inside()
 }
 
 // peersChanged notifies the rest of the node that other peers are reachable.

@@ -94,6 +94,9 @@ func (v *View) Over() bool {
 		if v.Ours(m.Device) {
 			continue
 		}
+		if m.Former && !m.Removed && v.Authors.IsOwnDevice(m.Device, v.Pair.Other) {
+			return true // the line that says "left" may be on another device of that person
+		}
 		hasGone = hasGone || m.Former
 		hasLeft = hasLeft || m.Former && !m.Removed
 		stays = stays || !m.Former && !v.Departed[m.Device]

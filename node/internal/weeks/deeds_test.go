@@ -52,12 +52,25 @@ func (s *screen) learns(d *deed, from *device) bool {
 	case slices.ContainsFunc(s.peers(), func(peer *screen) bool { return peer.device == from }):
 		return true
 	case r.leftOn[from]:
-		return d.from == from && s.exchanges() && r.knownToLeaver[from][s.device]
+		meets := r.knownToLeaver[from][s.device] && (s.lists(from) || !r.hasToldOfLeaving(from))
+		return d.from == from && s.exchanges() && meets
 	case d.concerns == s.device.person:
 		return from.screens[r].exchanges() && (s.lists(from) || r.requests[s.device].names(from))
 	}
 	return false
 }
+
+// hasToldOfLeaving reports whether a member has learnt that a device has left. The device then stops looking for members.
+func (r *room) hasToldOfLeaving(leaver *device) bool {
+	for _, d := range slices.Backward(r.deeds) {
+		if d.what == deedOfLeaving && d.from == leaver {
+			return len(d.reached) > 1
+		}
+	}
+	return false
+}
+
+const deedOfLeaving = "leaving"
 
 func (s *screen) showsDeeds() error {
 	for _, d := range s.model.deeds {
@@ -129,6 +142,11 @@ func (r *room) recordMembership(what string, from *device, person string, device
 	d := r.addDeed(from, what, func(s *screen) error {
 		if r.membershipChanges[person] != number {
 			return nil
+		}
+		// A member that has never heard of the leaver does not list it either.
+		saysLeft := func(line chat.Message) bool { return line.Kind == chat.KindLeft }
+		if what == deedOfLeaving && s.isActive() && !slices.ContainsFunc(s.lines, saysLeft) {
+			return errors.New("no line says so")
 		}
 		for _, d := range devices {
 			shown := s.lists(d)

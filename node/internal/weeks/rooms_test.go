@@ -130,7 +130,7 @@ func (w *world) leave(s step) bool {
 	for _, member := range filter(w.devices, in.lists) {
 		in.model.knownToLeaver[d][member] = true
 	}
-	in.model.recordMembership("leaving", d, d.person, []*device{d})
+	in.model.recordMembership(deedOfLeaving, d, d.person, []*device{d})
 	w.renewBackup(d)
 	return true
 }
