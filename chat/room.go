@@ -52,6 +52,8 @@ type Room struct {
 	// UndeliveredChange reports that no other member and no mailbox has something that the user has sent from this node,
 	// and that Last does not show: an edit, deletion, reaction, pin or vote, or a message above another computer's.
 	UndeliveredChange bool
+	// ReadElsewhere is what the user has read on other devices while this one was apart from them. Only UpTo and Beyond are set.
+	ReadElsewhere Reader
 
 	Description string // see [RoomProfiles]
 

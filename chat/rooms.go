@@ -72,6 +72,7 @@ func (r *Room) Equal(o *Room) bool {
 		slices.Equal(r.Newcomers, o.Newcomers) &&
 		slices.Equal(r.Refused, o.Refused) &&
 		slices.Equal(r.Forked, o.Forked) &&
+		r.ReadElsewhere == o.ReadElsewhere &&
 		sameReaders(r.Readers, o.Readers) &&
 		slices.Equal(r.Claims, o.Claims) &&
 		slices.Equal(r.Typing, o.Typing) &&

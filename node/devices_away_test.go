@@ -397,3 +397,26 @@ func TestDirectConversationEndsThroughTheDeviceThatOnlyFollowedTheLeave(t *testi
 		bob.until("the conversation is over", func() bool { return bob.state(room).Waiting.Reason == chat.WaitOver })
 	})
 }
+
+func TestRoomSaysWhatWasReadOnTheOtherDevice(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		read := desk.untilShown(bob.say("read").ID).ID
+		desk.readAll()
+		time.Sleep(meetingTime)
+		desk.stop()
+		unread := bob.say("unread").ID
+		switchOn(laptop)
+		laptop.untilShown(unread)
+		laptop.readAll()
+		time.Sleep(8 * time.Second)
+		elsewhere := laptop.state(lobby).ReadElsewhere
+		for id, want := range map[string]bool{read: true, unread: false} {
+			if m := laptop.untilShown(id); elsewhere.HasRead(id, m.Index) != want {
+				t.Errorf("%q was read elsewhere: %t", m.Text, !want)
+			}
+		}
+	})
+}

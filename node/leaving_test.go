@@ -217,3 +217,30 @@ func TestLeavingWhileNobodyIsOnlineWaitsForNoHandover(t *testing.T) {
 		}
 	})
 }
+
+func TestLinkedDeviceFollowsAReturnThroughAMember(t *testing.T) {
+	t.Parallel()
+	for _, deletes := range []bool{false, true} {
+		inVirtualTime(t, func(t *testing.T) {
+			desk, laptop, bob := anaWithTwoComputers(t)
+			room := laptop.inner().ID.String()
+			laptop.workAlone(func() { laptop.succeeds(laptop.LeaveRoom(t.Context(), room)) })
+			meetBriefly(laptop, bob)
+			if deletes {
+				laptop.workAlone(func() { laptop.succeeds(laptop.DeleteRoom(t.Context(), room, true)) })
+			}
+			switchOn(desk, bob)
+			time.Sleep(time.Minute)
+			desk.wantNoRooms()
+			desk.join(bob.invite(chat.InviteOptions{}))
+			id := desk.say("back").ID
+			time.Sleep(meetingTime)
+			desk.stop()
+			switchOn(laptop)
+			laptop.untilInside(room)
+			laptop.untilShown(id)
+			time.Sleep(time.Minute)
+			bob.untilShown(laptop.say("here too").ID)
+		})
+	}
+}

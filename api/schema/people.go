@@ -12,6 +12,14 @@ func Reader(r chat.Reader) *pb.Reader {
 	return &pb.Reader{Person: person(r.Person), UpTo: r.UpTo, Joined: r.Joined, Beyond: r.Beyond.IDs()}
 }
 
+// optionalReader is like Reader, but returns nil for the zero value.
+func optionalReader(r chat.Reader) *pb.Reader {
+	if r == (chat.Reader{}) {
+		return nil
+	}
+	return Reader(r)
+}
+
 // ChatReader is the inverse of Reader.
 func ChatReader(r *pb.Reader) chat.Reader {
 	return chat.Reader{

@@ -207,6 +207,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 
 		UndeliveredFiles:  int64(r.UndeliveredFiles),
 		UndeliveredChange: r.UndeliveredChange,
+		ReadElsewhere:     optionalReader(r.ReadElsewhere),
 		DisappearSeconds:  TimerSeconds(r.Timer),
 		Description:       r.Description,
 
@@ -274,6 +275,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 
 		UndeliveredFiles:  int(r.GetUndeliveredFiles()),
 		UndeliveredChange: r.GetUndeliveredChange(),
+		ReadElsewhere:     ChatReader(r.GetReadElsewhere()),
 		Timer:             time.Duration(r.GetDisappearSeconds()) * time.Second,
 		Description:       r.GetDescription(),
 

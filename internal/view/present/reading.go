@@ -99,6 +99,26 @@ func (r *readState) readPartlyElsewhere(messages []chat.Message, firstUnread str
 	}
 }
 
+// followMarks moves the divider down past the messages that the user has read on another device. Its marks can arrive
+// seconds after the messages, which may count as read here by then.
+func (r *readState) followMarks(messages []chat.Message, elsewhere *chat.Reader) {
+	first := r.firstUnread(messages)
+	if first == "" || *elsewhere == (chat.Reader{}) {
+		return
+	}
+	below := messages[IndexOf(messages, first):]
+	i := slices.IndexFunc(below, func(m chat.Message) bool {
+		return countsAsUnread(&m) && !elsewhere.HasRead(m.ID, m.Index)
+	})
+	switch {
+	case i < 0:
+		r.line = false
+		r.upTo = max(r.upTo, newestArrival(below))
+	case i > 0:
+		r.lineID = below[i].ID
+	}
+}
+
 // answer marks all loaded messages as read, because the user has sent a message. It does nothing if the user
 // jumped past unread messages.
 func (r *readState) answer(messages []chat.Message) {
@@ -171,7 +191,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.skipped = s.hasPassed(room.FirstUnread)
 	}
 	read := f.Messages
-	isWatching := s.Seen() && !isJustInserted && !s.awaitsLinkedMarks()
+	isWatching := s.Seen() && !isJustInserted
 	if isWatching && s.read.skipped {
 		s.markVisible(ctx)
 	}
@@ -188,6 +208,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.miss(f.Messages)
 	}
 	s.read.readPartlyElsewhere(f.Messages, room.FirstUnread)
+	s.read.followMarks(f.Messages, &room.ReadElsewhere)
 	if !atEnd {
 		read = read[:s.lowest()+1]
 	}

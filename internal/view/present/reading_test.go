@@ -251,7 +251,6 @@ func TestVisibleMessageIsReadAlthoughAnOlderOneAboveTheScreenIsNot(t *testing.T)
 
 func TestDividerAboveABacklogGoesWhenTheMarksOfALinkedDeviceFollow(t *testing.T) {
 	n, s := watchEnd(t)
-	s.latest.Load().Members = []chat.Member{{Self: true, LinkedTo: "laptop"}}
 	var ids []string
 	var last chat.Message
 	for range minBacklog {
@@ -264,9 +263,14 @@ func TestDividerAboveABacklogGoesWhenTheMarksOfALinkedDeviceFollow(t *testing.T)
 	s.Load(t.Context())
 	s.SetInView("a", ids)
 	s.publish(t.Context())
-	n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread = 0, "" })
-	s.Load(t.Context())
-	if id := s.read.firstUnread(s.feed.Messages); id != "" {
-		t.Errorf("the divider is above %s", id)
+	for i, want := range []string{ids[1], ids[2], ""} {
+		n.ChangeRoom("a", func(r *chat.Room) {
+			r.Unread, r.FirstUnread = 0, ""
+			r.ReadElsewhere.Beyond = chat.MessageSetOf(ids[i])
+		})
+		s.Load(t.Context())
+		if id := s.read.firstUnread(s.feed.Messages); id != want {
+			t.Errorf("the divider is above %q, want %q", id, want)
+		}
 	}
 }

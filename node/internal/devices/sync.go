@@ -43,6 +43,7 @@ func (ds *Devices) Run(ctx context.Context) {
 	routes := make(map[route]routeState)
 	asked := make(map[deviceInRoom]uint64)
 	appointed := make(map[deviceInRoom]bool)
+	readmitted := make(map[ordering.Ref]bool)
 	carried := make(map[ordering.DeviceKey]devicebook.Book)
 	for ctx.Err() == nil {
 		err := errors.Join(
@@ -52,6 +53,7 @@ func (ds *Devices) Run(ctx context.Context) {
 			ds.applyPending(ctx),
 			ds.expelRemoved(ctx),
 			ds.claimAbsent(ctx),
+			ds.readmitAbsent(ctx, readmitted),
 			ds.appointLinked(ctx, appointed),
 			ds.sendViaMembers(ctx, carried),
 		)

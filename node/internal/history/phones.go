@@ -33,6 +33,7 @@ func (h *History) forPhones(
 	c.Newcomers, c.Refused = nil, nil
 	c.Settings = chat.RoomSettings{}
 	c.Readers, c.Typing = v.PhoneReaders, v.PhoneTyping
+	c.ReadElsewhere = chat.Reader{}
 	c.Total, err = h.host.Store.Total(ctx, r.ID)
 	if err == nil {
 		c.Last, err = h.lastOf(ctx, r)

@@ -295,7 +295,7 @@ func (p *Book) Readers(authors roomview.Authors, admittedAt func(ordering.Device
 	sets := map[ordering.PackedVector]chat.MessageSet{"": ""} // most readers have read the same messages
 	for k, r := range p.Receipts {
 		if _, known := sets[r.Entries]; !known {
-			sets[r.Entries] = messageSetOf(r.Entries.Vector())
+			sets[r.Entries] = MessageSetOf(r.Entries.Vector())
 		}
 		name := r.Name
 		if !r.phone { // the view supplies phone users' names
@@ -318,7 +318,8 @@ func (p *Book) Readers(authors roomview.Authors, admittedAt func(ordering.Device
 	return roomview.OnePerPerson(list)
 }
 
-func messageSetOf(v ordering.Vector) chat.MessageSet {
+// MessageSetOf returns the messages that the vector of an entry mark covers.
+func MessageSetOf(v ordering.Vector) chat.MessageSet {
 	ids := make([]string, 0, len(v))
 	for origin, seq := range v {
 		ids = append(ids, ordering.EntryID{Origin: origin, Seq: seq}.String())

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/p2p/wire"
@@ -56,4 +57,25 @@ func (r *Room) admitAgain(c Joiner, answer chan<- wire.JoinReply) {
 		return
 	}
 	r.writeAdmit(c, answer)
+}
+
+// pushReadmissions sends each connected device that a linked one has admitted again that Admit entry, once per connection.
+// The device may not know that its owner has returned. v may be nil.
+func (s *strangers) pushReadmissions(v *roomview.View) {
+	if v == nil || len(v.Firsts) == 0 || !v.Inside() {
+		return
+	}
+	g := s.state.core.Graph()
+	for d := range v.Member {
+		if !g.EverWent(d) {
+			continue
+		}
+		session := s.Host.Connections.SessionOf(d)
+		admit := g.NewestAdmission(d)
+		isByOwner := v.FirstOf(admit.Origin.Device) == v.FirstOf(d)
+		if isByOwner && session != 0 && session != s.readmitted[d] {
+			s.readmitted[d] = session
+			s.pushEntry(admit, d)
+		}
+	}
 }

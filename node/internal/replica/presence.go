@@ -36,6 +36,8 @@ type presence struct {
 	durable   []roomview.Reader  // read positions as last persisted
 	spreader  ordering.DeviceKey // relays receipts in a large room; zero if none
 	orderTags map[uint64]uint32  // cache of orderTag, by final index
+
+	elsewhere chat.Reader // see [chat.Room.ReadElsewhere]
 }
 
 // maxOrderTags is the size at which presence.orderTags is emptied.
@@ -64,6 +66,7 @@ func (p *presence) load(ctx context.Context) error {
 // forgetOrder holds back the receipts until the room, which starts over, has an order to check them against.
 func (p *presence) forgetOrder() {
 	p.orderTags = nil
+	p.elsewhere = chat.Reader{}
 	p.entryMarks = entryMarks{}
 	p.HoldBackTagged()
 	p.private.HoldBackTagged()
@@ -207,6 +210,7 @@ func (p *presence) SendDue(now time.Time) {
 	p.Last = now
 	p.finalIndexes = nil
 	p.applyRemoteReads()
+	p.noteReadElsewhere()
 	p.noteOwn(now)
 	retryRemote := p.applyRemoteEntries()
 	retryOwn := p.noteOwnEntries(now)
@@ -256,6 +260,19 @@ func (p *presence) remoteReads(yield func(ordering.Receipt) bool) {
 		}
 		if _, own := p.People.KeyOf(r.Person); own && !yield(r) {
 			return
+		}
+	}
+}
+
+// catchUpPeriod is how long after connecting a linked device's marks are taken to be from before the connection.
+const catchUpPeriod = 5 * time.Second
+
+// noteReadElsewhere updates p.elsewhere. It ignores a device that has been connected for a while, because that device also
+// confirms whatever is read here.
+func (p *presence) noteReadElsewhere() {
+	for r := range p.remoteReads {
+		if _, isConnected := p.peers[r.Device]; !isConnected || p.Host.Connections.Age(r.Device) < catchUpPeriod {
+			p.elsewhere.Merge(&chat.Reader{UpTo: r.UpTo, Beyond: receipts.MessageSetOf(r.Entries.Vector())})
 		}
 	}
 }

@@ -149,6 +149,7 @@ func (r *Room) buildComponents() {
 		state:      r.shared,
 		introduced: make(map[ordering.DeviceKey]uint64),
 		expelled:   make(map[ordering.DeviceKey]uint64),
+		readmitted: make(map[ordering.DeviceKey]uint64),
 		Vouched:    make(map[ordering.DeviceKey]voucher),
 		appointed:  make(map[ordering.DeviceKey]voucher),
 		rejections: make(map[ordering.DeviceKey]rejection),

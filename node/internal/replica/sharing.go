@@ -69,6 +69,7 @@ func (sh *sharing) reconcile() {
 	}
 	sh.strangers.introduce()
 	sh.strangers.pushRemovals()
+	sh.strangers.pushReadmissions(sh.View())
 }
 
 func (sh *sharing) mayShare(d ordering.DeviceKey) bool {

@@ -43,6 +43,7 @@ type strangers struct {
 	Vouched    map[ordering.DeviceKey]voucher // provisionally accepted devices, not yet members in the graph
 	unlinked   bool                           // a linked device wrote state.removal, with this device's consent
 
+	readmitted   map[ordering.DeviceKey]uint64 // session in which each peer was sent the entry that admitted it again
 	shownRemoval map[ordering.DeviceKey]uint64 // session in which each peer pushed this device's removal
 
 	appointed   map[ordering.DeviceKey]voucher // administrators whose appointment was pushed, but is not in the graph

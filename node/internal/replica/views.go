@@ -396,6 +396,7 @@ func (vs *views) fillSummary(v *roomview.View) {
 		isJuniorAdmin := func(m dag.Member) bool { return m.Admin > 1 }
 		v.Room.LoneAdmin = hasSeveralMembers && v.Room.Admin && !slices.ContainsFunc(v.Members, isJuniorAdmin)
 	}
+	v.Room.ReadElsewhere = vs.presence.elsewhere
 	vs.requests.show(v)
 	v.ShowMailboxes(vs.fullAt)
 	if v.Private() {

@@ -1,0 +1,100 @@
+package devices
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/devicebook"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+	"tertulia/p2p/wire"
+)
+
+// When a person returns to a group, their other devices have left it, and may share no room in which a letter could reach
+// them. The returning device therefore admits them in advance, and each member shows them that Admit entry
+// (docs/protocol/members.md#devices).
+
+// readmitAbsent admits the linked devices that are off to the groups that they had left before this device returned. tried has
+// the Leave entries for which that was attempted.
+func (ds *Devices) readmitAbsent(ctx context.Context, tried map[ordering.Ref]bool) (errs error) {
+	for _, r := range ds.groups() {
+		v := r.View()
+		needsAdmin := slices.Contains(v.Rules, chat.RuleAsk) || slices.Contains(v.Rules, chat.RuleClass)
+		if v.Leaving || needsAdmin && !v.IsAdmin(ds.host.Device) {
+			continue
+		}
+		for _, linked := range ds.Book().Linked() {
+			if v.HasLeft(linked.Key) && ds.host.Connections.Silent(linked.Key) {
+				errs = errors.Join(errs, ds.readmit(ctx, r, linked, tried))
+			}
+		}
+	}
+	return errs
+}
+
+func (ds *Devices) readmit(ctx context.Context, r *replica.Room, d devicebook.Device, tried map[ordering.Ref]bool) error {
+	leave, err := replica.Inspect(ctx, r, func(c *core.Core) ordering.Ref {
+		leave, _ := c.Graph().Departure(d.Key)
+		if !c.Graph().AdmittedAfter(ds.host.Device, leave) {
+			return ordering.Ref{}
+		}
+		return leave
+	})
+	if leave == (ordering.Ref{}) || tried[leave] {
+		return err
+	}
+	tried[leave] = true
+	_, err = invites.Of(r).InviteLinkedDevice(ctx, d.Key, naming.Shown(d.Name, "?"))
+	return err
+}
+
+// NoteAdmission starts joining a room that this device has left, if a member has pushed a run by which a linked device has
+// admitted this device again. It never blocks.
+func (ds *Devices) NoteAdmission(from ordering.DeviceKey, run ordering.Run) {
+	e := run.First()
+	if e.Kind != ordering.KindAdmit || !ds.Has(e.Origin.Device) {
+		return
+	}
+	key := people.ChoiceOf(people.ChoiceRoom, e.Room)
+	choice := ds.Book()[key]
+	isWanted := e.WallMS > choice.At || choice.Value == people.Chosen
+	if admitted, _ := e.Includes(); admitted != ds.host.Device || !isWanted {
+		return
+	}
+	if ds.host.Connections.CountShown(from) > replica.MaxShown {
+		return
+	}
+	if _, err := ordering.VerifyRun(run); err != nil {
+		return
+	}
+	ds.host.Go(func(ctx context.Context) {
+		if err := ds.followAdmission(ctx, from, e); err != nil && ctx.Err() == nil {
+			ds.host.Log.Warn("could not return to a room with a linked device", "err", err)
+		}
+	})
+}
+
+func (ds *Devices) followAdmission(ctx context.Context, member ordering.DeviceKey, admit *ordering.Entry) error {
+	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		key := people.ChoiceOf(people.ChoiceRoom, admit.Room)
+		b.Merge([]wire.Fact{{Key: key, Value: people.Chosen, At: admit.WallMS}}, now)
+	})
+	if err != nil {
+		return err
+	}
+	l := invite.Link{Room: admit.Room, Name: naming.OfRoom("", admit.Room), Peers: []invite.Peer{{Device: member}}}
+	if r := ds.rooms.Room(admit.Room); r != nil {
+		l.Name = r.View().Meta.Name
+	}
+	rand.Read(l.Secret[:]) // a member is accepted with any secret
+	return ds.join(ctx, ds.Book(), []string{l.String()})
+}
