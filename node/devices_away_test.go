@@ -420,3 +420,22 @@ func TestRoomSaysWhatWasReadOnTheOtherDevice(t *testing.T) {
 		}
 	})
 }
+
+func TestUnblockingRestoresTheUnreadFirstMessageOfADirectConversation(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		switchOn(ana)
+		room, _ := ana.writeTo("Bob", "oi")
+		switchOn(bob)
+		bob.untilDirect(room, chat.WaitRequest, "oi")
+		for want, blocked := range []bool{true, false} {
+			bob.succeeds(bob.SetBlocked(t.Context(), "", "Ana", blocked))
+			time.Sleep(meetingTime)
+			if got := bob.state(room).Unread; got != want {
+				t.Errorf("blocked: %t; %d messages are unread", blocked, got)
+			}
+		}
+	})
+}

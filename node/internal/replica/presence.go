@@ -383,13 +383,18 @@ func (r *Room) SkipSender(ctx context.Context, sender ordering.PersonKey) error 
 	return nil
 }
 
-// UnskipSender counts the unseen messages of a person as unread again, except for those from before this device joined.
+// UnskipSender counts the unseen messages of a person as unread again, except for those from before this device joined a
+// group, and those that were read on another device.
 func (r *Room) UnskipSender(ctx context.Context, sender ordering.PersonKey) error {
-	joinedAt, err := ask(ctx, r.calls, func() uint64 { return r.core.Graph().AdmittedAt(r.device) })
-	if err != nil {
-		return err
-	}
-	return r.Host.Store.UnskipSender(ctx, r.ID, sender, joinedAt)
+	return r.calls.do(ctx, func() error {
+		p := r.presence
+		if err := r.Host.Store.UnskipSender(ctx, r.ID, sender, p.admittedAt(r.device)); err != nil {
+			return err
+		}
+		p.applied = nil
+		p.Schedule(r.Host.Now()) // applies the marks of the other devices again
+		return nil
+	})
 }
 
 // commitRead stores a new read position, and notifies the front ends. Any goroutine may call it.
