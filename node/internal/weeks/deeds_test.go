@@ -135,7 +135,7 @@ func (r *room) recordRevision(what string, list *revisions, shown func(*screen) 
 }
 
 // recordMembership adds the deed that has just admitted or removed a person, or by which the person has left.
-func (r *room) recordMembership(what string, from *device, person string, devices []*device) {
+func (r *room) recordMembership(what string, from *device, person string, devices []*device) *deed {
 	isIn := r.members[person]
 	r.membershipChanges[person]++
 	number := r.membershipChanges[person]
@@ -160,4 +160,5 @@ func (r *room) recordMembership(what string, from *device, person string, device
 		return nil
 	})
 	d.concerns = person
+	return d
 }

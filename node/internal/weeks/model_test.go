@@ -47,7 +47,8 @@ type room struct {
 	membershipChanges map[string]int           // how often each person was approved or removed, was invited, or has left
 	knownToLeaver     map[*device]set[*device] // the members that a device listed when its owner left there
 
-	pastRemovals set[string] // the ids of the lines that removed somebody who was invited again afterwards
+	removals     map[string]int // how often each person was removed
+	pastRemovals set[string]    // the ids of the lines that removed somebody who was invited again afterwards
 
 	phoneJoinedAt map[*device]time.Time // when each device's phone user joined, or joined again after a restore
 	forgottenBy   set[*device]          // the devices that were restored from a backup without the room

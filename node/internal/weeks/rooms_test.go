@@ -47,6 +47,7 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		membershipChanges: map[string]int{},
 		knownToLeaver:     map[*device]set[*device]{},
 
+		removals:     map[string]int{},
 		pastRemovals: set[string]{},
 
 		phoneJoinedAt: map[*device]time.Time{},
@@ -111,7 +112,7 @@ func (s *screen) mayInvite(guest *device) bool {
 	}
 	return !slices.ContainsFunc(s.world.devices, func(d *device) bool {
 		isOut := d.person == guest.person || r.removed[d.person] && !r.members[d.person]
-		missesRemoval := r.removed[d.person] && len(s.removalsOf(d.person)) == 0
+		missesRemoval := len(s.removalsOf(d.person)) < r.removals[d.person]
 		return isOut && s.lists(d) || missesRemoval
 	})
 }
@@ -121,7 +122,7 @@ func (w *world) leave(s step) bool {
 	if !in.isMember() {
 		return false
 	}
-	d := in.device
+	d, witnesses := in.device, in.peers()
 	in.model.members[d.person] = false
 	in.model.hasLeft[d.person] = true
 	w.must(w.during(func() error { return d.node.LeaveRoom(w.ctx, in.ID) }))
@@ -130,7 +131,10 @@ func (w *world) leave(s step) bool {
 	for _, member := range filter(w.devices, in.lists) {
 		in.model.knownToLeaver[d][member] = true
 	}
-	in.model.recordMembership(deedOfLeaving, d, d.person, []*device{d})
+	left := in.model.recordMembership(deedOfLeaving, d, d.person, []*device{d})
+	for _, witness := range witnesses { // the call has waited for a confirmation
+		left.reached[witness.device] = true
+	}
 	w.renewBackup(d)
 	return true
 }
@@ -154,6 +158,7 @@ func (w *world) remove(s step) bool {
 	}
 	w.must(in.device.node.RemoveMember(w.ctx, in.ID, in.members[first].PeerID))
 	in.model.recordMembership("removing "+person, in.device, person, filter(w.devicesOf(person), in.lists))
+	in.model.removals[person]++
 	w.renewBackup(in.device)
 	return true
 }
