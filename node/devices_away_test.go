@@ -439,3 +439,22 @@ func TestUnblockingRestoresTheUnreadFirstMessageOfADirectConversation(t *testing
 		}
 	})
 }
+
+func TestDirectConversationReachesTheSecondDeviceInAShortMeeting(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		room, _ := bob.writeTo("Ana", "oi")
+		desk.untilDirect(room, chat.WaitRequest, "oi")
+		desk.succeeds(desk.AnswerRequest(t.Context(), room, true))
+		time.Sleep(meetingTime)
+		switchOff(desk)
+
+		switchOn(laptop)
+		time.Sleep(5 * time.Second)
+		if got := laptop.state(room).Last; got == nil || got.Text != "oi" {
+			t.Errorf("the laptop shows %+v", got)
+		}
+	})
+}

@@ -16,8 +16,11 @@ import (
 // So the other person's node sends it the genesis entry again. It does the same for a device that was off when the
 // conversation began, because a person's devices may not meet for weeks.
 
-// reofferDelay is how long a connected device must lack a room. Its list of rooms may just be late.
-const reofferDelay = 10 * time.Second
+// How long a connected device must lack a room before it is offered the room.
+const (
+	lostRoomDelay      = 10 * time.Second // a member's list of rooms may just be late
+	missedRequestDelay = 2 * time.Second  // a letter in a shared group may say that the person has left
+)
 
 // reoffers returns the deliveries to connected devices of the other person that lack the room r.
 func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
@@ -29,8 +32,11 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	for d, p := range ds.host.Connections.Where(lacksRoom) {
 		hasLostRoom := v.Member[d] && v.Authors.IsOwnDevice(d, v.Pair.Other)
 		hasMissedRequest := !v.Member[d] && v.Authors.Joined(v.Pair.Other) && ds.Expects(r, d)
-		if hasLostRoom || hasMissedRequest {
-			due = append(due, delivery{room: r, device: d, session: p.Session, delay: reofferDelay})
+		switch {
+		case hasLostRoom:
+			due = append(due, delivery{room: r, device: d, session: p.Session, delay: lostRoomDelay})
+		case hasMissedRequest:
+			due = append(due, delivery{room: r, device: d, session: p.Session, delay: missedRequestDelay})
 		}
 	}
 	return due
