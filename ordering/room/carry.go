@@ -194,7 +194,10 @@ func (as *attestations) passOn() {
 		if len(best.Snapshot) == 0 {
 			break // the list has yet to apply a change of seats (P13)
 		}
-		p.attested = attested{as.now, best.FinalIndex}
+		p.attested = attested{at: as.now}
+		if p.catchUpClock == 0 { // otherwise the peer may be unable to use the attestation yet
+			p.attested.finalIndex = best.FinalIndex
+		}
 		p.hadSeat = false
 		as.send(p.device, best)
 	}
@@ -233,8 +236,9 @@ func (as *attestations) needsAttestation(p *peer) bool {
 	if p.hadSeat && leader == as.cfg.Self {
 		has = 0
 	}
-	hasEntries := p.handshakeDone && p.catchUpClock == 0
-	if has >= as.provableIndex() || !hasEntries || !as.graph.IsMember(p.device) {
+	isReady := p.handshakeDone && (p.catchUpClock == 0 || as.attestsOnMeeting(p))
+	isEntitled := as.graph.IsMember(p.device) || as.hasJustLeft(p)
+	if has >= as.provableIndex() || !isReady || !isEntitled {
 		return false
 	}
 	if leader == as.cfg.Self {
@@ -259,7 +263,8 @@ func (as *attestations) carriesOnlyDistrusted(v ordering.Origin) bool {
 // attestationDue returns the earliest time at which p gets its next attestation.
 func (as *attestations) attestationDue(p *peer) time.Time {
 	givesUpSeat := p.hadSeat && !as.peers.hasSeat(p.device) // usually because it is about to stop
-	if as.peers.own.Draining || p.health.Draining || givesUpSeat {
+	endsSoon := as.peers.own.Draining || p.health.Draining || givesUpSeat || as.hasJustLeft(p)
+	if endsSoon || as.attestsOnMeeting(p) {
 		return as.now
 	}
 	// On a new connection, the peer first reports whether it hears a leader.
@@ -268,4 +273,20 @@ func (as *attestations) attestationDue(p *peer) time.Time {
 		return latest(due, p.attested.at.Add(attestInterval))
 	}
 	return due
+}
+
+// attestsOnMeeting reports whether p gets an attestation without delay, because it has just connected. The proof then
+// arrives with the entries that p has missed, even if the connection ends soon. A long catch-up comes first, since the
+// attestation would make p install a snapshot.
+func (as *attestations) attestsOnMeeting(p *peer) bool {
+	isFirst := p.attested.at.IsZero() && as.now.Sub(p.since) < attestQuiet+p.replyLag()
+	isFarBehind := p.catchUpClock > p.ahead+longHistory
+	return isFirst && !isFarBehind && !as.isLarge()
+}
+
+// hasJustLeft reports whether p has left the room, and has no seat, so that it is about to be disconnected. It needs a
+// proof of its list if it joins again through a member that has less.
+func (as *attestations) hasJustLeft(p *peer) bool {
+	_, hasLeft := as.graph.Departure(p.device)
+	return hasLeft && !as.peers.hasSeat(p.device)
 }

@@ -61,6 +61,20 @@ var patches = []struct {
 		scene: "p15_stop_waits_for_member",
 	},
 	{
+		bug:   "P15: the first attestation of a meeting waits for a second",
+		file:  "room/carry.go",
+		right: "return isFirst &&",
+		wrong: "return false && isFirst &&",
+		scene: "p15_short_meeting",
+	},
+	{
+		bug:   "P15: a member that leaves gets no last attestation",
+		file:  "room/carry.go",
+		right: "return hasLeft &&",
+		wrong: "return false && hasLeft &&",
+		scene: "p15_leaver_returns",
+	},
+	{
 		bug:   "P10: a candidate with outdated seats gets no records",
 		file:  "room/election.go",
 		right: "f.peers.knownOf(from).electsAt = f.now",

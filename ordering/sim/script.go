@@ -10,6 +10,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/mutant"
+	"tertulia/ordering/room"
 )
 
 // A script describes a scenario from docs/protocol.md as blocks of commands, each followed by its expected
@@ -225,6 +226,7 @@ func commands() map[string]command {
 		"admit":    (*script).admit,
 		"switch":   (*script).switchMode,
 		"remove":   (*script).remove,
+		"leave":    each(func(n *node) { n.post("leave", room.Draft{Kind: ordering.KindLeave}) }),
 		"readmit":  (*script).readmit,
 		"appoint":  decides(ordering.Appoint),
 		"withdraw": decides(ordering.Withdraw),
