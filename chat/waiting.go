@@ -58,7 +58,7 @@ const (
 	WaitAdmission WaitReason = "admission" // a member was asked to admit this device
 	WaitInviters  WaitReason = "inviters"  // none of the members in the invite can be reached
 	WaitMember    WaitReason = "member"    // the nodes that answer are not members any more
-	WaitInvite    WaitReason = "invite"    // the members that answer do not know the invite yet
+	WaitInvite    WaitReason = "invite"    // the members that answer lack the invite, or a request from before it expired
 	WaitOlder     WaitReason = "older"     // the members that answer run an older version; see WaitNewer
 	WaitCreator   WaitReason = "creator"   // this device was removed: only Members, who are administrators, can admit it again
 	WaitApproval  WaitReason = "approval"  // an administrator must let this device in: one of Members, if they are known

@@ -60,6 +60,11 @@ func TestJoinRequestOutlivesItsInviteAlongAChainOfMeetings(t *testing.T) {
 			time.Sleep(time.Minute)
 			carla.wantState(chat.Joining, chat.WaitInviters)
 		})
+		switchOn(ana, carla)
+		time.Sleep(10 * time.Minute)
+		carla.wantState(chat.Joining, chat.WaitInvite)
+		switchOff(ana, carla)
+
 		switchOn(bob, carla)
 		time.Sleep(meetingTime)
 		carla.wantState(chat.Joining, chat.WaitApproval)

@@ -397,7 +397,7 @@ const (
 	WaitDeclined  = "An admin did not let you in. If they change their mind, you join automatically. To ask again, you need a new invite."
 	WaitMoment    = "You can write here in a moment."
 	WaitInviters  = "Nobody from this conversation can be reached yet. Keep Tertulia open: you join as soon as a member can be reached."
-	WaitInvite    = "The members who are online have no record of this invite yet. You join as soon as they receive it."
+	WaitInvite    = "The members who are online have not received this invite, or your earlier request, yet. Joining continues as soon as another member passes it on."
 	WaitExpired   = "This invite has expired. Ask for a new one."
 	WaitRevoked   = "This invite was revoked. Ask for a new one."
 	WaitUsedUp    = "This invite has been used up. Ask for a new one."

@@ -125,7 +125,7 @@ func joinPending(w chat.Waiting) string {
 		return "The computers that answer are not in the room any more." +
 			joiningContinues + "a member can be reached."
 	case chat.WaitInvite:
-		return "The members that answer do not know this invite yet." + joiningContinues + "they do."
+		return "The members that answer do not know this invite yet, or your earlier request." + joiningContinues + "they do."
 	case chat.WaitOlder:
 		return "The members that answer have an older Tertulia." + joiningContinues + "one of them updates it."
 	case chat.WaitCreator:

@@ -171,7 +171,7 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 			j.GiveUp(ctx, chat.WaitExpired, expired)
 			return false
 		case isPending && isUnaware && expired != nil: // this member has not received the request
-			j.wait(ctx, chat.WaitInviters)
+			j.wait(ctx, chat.WaitInvite)
 		case errors.Is(err, p2p.ErrNewer):
 			j.wait(ctx, chat.WaitNewer)
 		case errors.Is(err, p2p.ErrOlder):
