@@ -435,3 +435,20 @@ func TestRecordedRequestOfARemovedMemberWaitsForTheAnswerOfAnotherAdministrator(
 		dee.until("it is a member again", func() bool { return dee.state(lobby).State == chat.Joined })
 	})
 }
+
+func TestUnacceptedDirectConversationFollowsARenameInTheGroup(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		bob.workAlone(func() { bob.succeeds(bob.SetUsername(t.Context(), "Robert")) })
+		meetBriefly(bob, cid)
+		switchOn(ana)
+		room, _ := ana.writeTo("Bob", "oi")
+		switchOn(cid)
+		ana.until("the title has changed", func() bool { return ana.state(room).Name == "Robert" })
+		switchOff(ana, cid)
+		switchOn(ana)
+		ana.until("the title is the same after a restart", func() bool { return ana.state(room).Name == "Robert" })
+	})
+}

@@ -245,3 +245,13 @@ func (g *Registry) NameOf(d ordering.DeviceKey) string {
 	}
 	return name
 }
+
+// RefreshRequests updates the views of the direct conversations that await the other person's answer, since they take
+// that person's name from other rooms. It never blocks.
+func (g *Registry) RefreshRequests() {
+	for _, r := range g.All() {
+		if r.View().Room.Waiting.Reason == chat.WaitConsent {
+			r.Reconcile()
+		}
+	}
+}

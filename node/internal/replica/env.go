@@ -35,6 +35,8 @@ type siblings interface {
 	MembersChanged()
 	// NameChanged announces the name of the node's own person in all rooms. It does not wait.
 	NameChanged()
+	// RefreshRequests updates the views of the direct conversations that await the other person's answer.
+	RefreshRequests()
 	// SetDisk records the disk's write error, or nil if the disk is writable again.
 	SetDisk(error)
 	// KeepAlone adds settings to put that pin the current instance id for each room that must not switch to a
