@@ -153,6 +153,27 @@ func TestATimedCloseEndsOnceTheChairHasMetEveryDevice(t *testing.T) {
 	})
 }
 
+func TestShortPollWaitsIfMoreMembersAreAbsentThanPhonesHaveJoined(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := hosts(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		ana.visit(passOf(ana.openPhones(), 1, "Kim"))
+		spec := lunch()
+		spec.Until = time.Now().Add(time.Hour)
+		id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
+		time.Sleep(meetingTime)
+		switchOff(cid, bob, ana)
+		bob.workAlone(func() { bob.succeeds(bob.move(id, chat.Move{Do: chat.DoVote, Choices: []int{2}})) })
+		time.Sleep(time.Hour)
+		switchOn(ana)
+		time.Sleep(time.Minute)
+		switchOn(bob, cid)
+		time.Sleep(meetingTime)
+		ana.untilResult(id, 0, 1)
+	})
+}
+
 func TestOnlyALongPollWaitsForAbsentVotersInARoomWithPhones(t *testing.T) {
 	t.Parallel()
 	for life, votes := range map[time.Duration]int{time.Hour: 0, 48 * time.Hour: 1} {

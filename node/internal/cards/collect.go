@@ -117,7 +117,7 @@ func (c *collection) hasUnheardMember(v *roomview.View) bool {
 
 // awaitsAbsentVoters reports whether an overdue poll must stay open for an absent member who may have voted. A poll does
 // not wait once at least three people, and more than half of all, are online. It does not wait in a room with a mailbox,
-// which collects the votes, or if phone users may be waiting for the result of a short poll.
+// which collects the votes, or if as many phone users may be waiting for a short poll's result as members are absent.
 func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 	present := map[ordering.DeviceKey]bool{v.FirstOf(v.Origin.Device): true}
 	for _, d := range v.Connected {
@@ -126,7 +126,8 @@ func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 		}
 	}
 	areMostHere := len(present) > 2 && 2*len(present) > v.PeopleCount()
-	phonesMayWait := c.isLive && v.Room.Phones > 0
+	absent := v.PeopleCount() - len(present)
+	phonesMayWait := c.isLive && v.Room.Phones >= max(1, absent)
 	closesAtOnce := !c.isPoll || phonesMayWait || len(v.Room.Mailboxes) > 0
 	if closesAtOnce || areMostHere || now.Sub(c.due) >= absenceLimit {
 		return false
