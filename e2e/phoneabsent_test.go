@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -58,4 +59,32 @@ func TestThePageWorksQuietlyWithoutAMajority(t *testing.T) {
 	bia.sees(wording("You voted"))
 	bia.do("holds", `/Closes: \w+day, \d+ \w+/.test(document.querySelector(".card").textContent) && !document.querySelector("[role=timer]")`)
 	bia.picture("poll")
+}
+
+func TestAnOlderMessageAboveThePhonesScreenStaysUnread(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	link := strings.TrimSpace(h.host.command("invite", "lobby"))
+	bruno, carla := h.village.laptop(2), h.village.laptop(3)
+	bruno.up("--join", link)
+	carla.up("--join", link)
+	bruno.joined()
+	carla.joined()
+	h.host.kill()
+	bruno.kill()
+	carla.attach("Carla").writes("The mill is closed")
+	carla.kill()
+
+	bruno.up()
+	bia := h.joins(bruno.phoneAddress("lobby").URL, "Bia")
+	writer := bruno.attach("Bruno")
+	for i := range 30 {
+		writer.writes(fmt.Sprint("Item ", i))
+		bia.sees(row(fmt.Sprint("Item ", i)))
+	}
+	carla.up()
+	bia.do("holds", `document.querySelector(".up .badge")?.textContent === "1"`)
+	bia.do("holds", `(document.querySelector(".up").click(), true)`)
+	bia.sees(row("The mill is closed"))
+	bia.do("holds", `!document.querySelector(".badge")`)
 }

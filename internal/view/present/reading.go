@@ -187,7 +187,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 		time.AfterFunc(minLateShown, func() { s.ask(request{kind: reqRead}) })
 	}
 	isJustInserted := room.FirstUnread != "" && room.FirstUnread == s.read.late && s.Now().Sub(s.read.lateAt) < minLateShown
-	if s.read.skipped || isJustInserted {
+	if s.read.skipped || isJustInserted && len(s.viewed()) > 0 {
 		s.read.skipped = s.hasPassed(room.FirstUnread)
 	}
 	read := f.Messages
@@ -226,10 +226,14 @@ func (s *Session) markRead(ctx context.Context) bool {
 		return false
 	}
 	knownUnread := room.FirstUnread
-	if atEnd && (room.Last == nil || room.Last.ID != last.ID) { // the cached room is older than the loaded messages
+	mayBeStale := room.Last == nil || room.Last.ID != last.ID || last.Arrival < now.arrival
+	if atEnd && mayBeStale { // the cached room can be older than the loaded messages
 		if fresh, err := s.node.Room(ctx, f.room); err == nil {
 			room = fresh
 		}
+	}
+	if room.FirstUnread != knownUnread && s.isInsertedUnseen(ctx, room.FirstUnread) {
+		return false // the change that reports this message is on its way
 	}
 	if err := s.sendMark(ctx, now.position, knownUnread); err != nil {
 		if ctx.Err() == nil && chat.CodeOf(err) != chat.CodeBusy {
@@ -293,8 +297,11 @@ func isAllRead(room *chat.Room, f *Feed) bool {
 // The message may turn out to be on the screen once the front end has drawn it.
 func (s *Session) isInsertedUnseen(ctx context.Context, id string) bool {
 	f, visible := &s.feed, s.viewed()
-	if id == "" || len(visible) == 0 || slices.Contains(visible, id) {
+	if id == "" || slices.Contains(visible, id) {
 		return false
+	}
+	if len(visible) == 0 {
+		return s.follows() && s.mayBeAboveScreen(ctx, id)
 	}
 	m, err := f.find(ctx, id)
 	if err != nil {
@@ -304,6 +311,19 @@ func (s *Session) isInsertedUnseen(ctx context.Context, id string) bool {
 		i := f.index(other)
 		return i >= 0 && f.Messages[i].Position > m.Position && f.Messages[i].Arrival < m.Arrival
 	})
+}
+
+// mayBeAboveScreen is isInsertedUnseen for a page that follows the end of the room. To save traffic, such a page reports
+// its visible messages only while the snapshot says that some were skipped.
+func (s *Session) mayBeAboveScreen(ctx context.Context, id string) bool {
+	f := &s.feed
+	below := f.Messages[f.index(id)+1:]
+	wasRead := func(m chat.Message) bool { return m.Arrival <= s.read.reported.arrival }
+	if len(below) < minVisible || !slices.ContainsFunc(below, wasRead) {
+		return false
+	}
+	m, err := f.find(ctx, id)
+	return err == nil && !wasRead(m) && m.Position < below[0].Position
 }
 
 // hasPassed reports whether the message id is not visible, and is above a visible message. It also reports true while the

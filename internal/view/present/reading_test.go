@@ -89,6 +89,30 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 	}
 }
 
+func TestPageThatReportsNoRowsLeavesAnOlderMessageUnread(t *testing.T) {
+	n, s := watchEnd(t)
+	s.SetInView("a", nil)
+	s.publish(t.Context())
+	older := insertOlder(n, "a", len(n.Messages["a"])-20)
+	s.Load(t.Context())
+	if s.read.reported.arrival >= older.Arrival || !s.latest.Load().Skipped {
+		t.Fatal("the message is marked as read")
+	}
+	for _, visible := range [][]string{{older.ID}, nil} { // the page reports its rows only while Skipped is set
+		s.SetInView("a", visible)
+		s.publish(t.Context())
+		if s.latest.Load().Skipped {
+			t.Fatalf("the message still counts as skipped with the rows %q", visible)
+		}
+	}
+	later := s.Now().Add(minLateShown)
+	s.Now = func() time.Time { return later }
+	s.publish(t.Context())
+	if s.read.reported.arrival < older.Arrival {
+		t.Error("the message is not marked as read after it was visible")
+	}
+}
+
 func TestVisibleMessagesMayChangeTheirOrder(t *testing.T) {
 	n, s := watchEnd(t)
 	all := n.Messages["a"]

@@ -33,7 +33,8 @@ const seen = () => !document.hidden && chatShown();
 
 function look(): boolean {
   const { following } = current;
-  const keys = following && !state.head.mention ? [] : current.visible().flatMap((row) => row.dataset.key || []);
+  const needsKeys = !following || state.head.mention || state.head.skipped;
+  const keys = needsKeys ? current.visible().flatMap((row) => row.dataset.key || []) : [];
   const call: Call = { call: "look", room: state.head.room ?? "", jump: state.aim?.jump ?? 0, seen: seen(), following, keys };
   if (told.look === JSON.stringify(call)) return false;
   told.look = JSON.stringify(call);
