@@ -36,7 +36,9 @@ func (s *screen) hasTrueTicks(m *message) error {
 func (s *screen) isReadPast(m *message, person string) bool {
 	follows := func(other *message) bool {
 		line := s.lineOf(other)
-		return line != nil && line.Index > s.lineOf(m).Index && !other.written.After(s.model.lastRead[person])
+		hasExpired := line == nil && other.mayExpire() // its position is no longer known
+		mayFollow := hasExpired || line != nil && line.Index > s.lineOf(m).Index
+		return mayFollow && !other.written.After(s.model.lastRead[person])
 	}
 	isLaterNotice := func(line chat.Message) bool {
 		return !line.Kind.Said() && line.Index > s.lineOf(m).Index && !line.Time.After(s.model.lastRead[person])
