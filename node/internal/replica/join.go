@@ -89,6 +89,9 @@ type joining struct {
 	stalledAmong uint64
 	// wasDropped is the result of isDropped when StallAt was last checked.
 	wasDropped bool
+	// replayRemoval, if set, handles a removal of this device again that a member pushed during the join. Only the history
+	// shows whether the device was readmitted since, and the member pushes the removal once per connection.
+	replayRemoval func()
 	// asker is the local person who requested to join, if known. The room's goroutine sets it.
 	asker atomic.Pointer[people.Profile]
 	// interrupt ends the current attempt or pause of AskToJoin, so that a new invite is tried at once.
@@ -490,6 +493,10 @@ func (j *joining) complete() {
 	j.emitState()
 	j.orphans.salvage()
 	j.outbox.AnnounceRejoin()
+	if replay := j.replayRemoval; replay != nil {
+		j.replayRemoval = nil
+		replay()
+	}
 	j.Host.Go(func(ctx context.Context) { j.calls.post(ctx, j.announceJoined) }) //nolint:errcheck // stopping
 }
 

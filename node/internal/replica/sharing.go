@@ -166,6 +166,9 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 		}
 		if r.strangers.removes(from, v) && !r.mayAccept(v.Run()) {
 			r.strangers.shownRemoval[from] = r.Host.Connections.SessionOf(from)
+			if r.meta.State == string(chat.Joining) {
+				r.joining.replayRemoval = func() { r.received(from, v) }
+			}
 			if r.strangers.learnRemoval(v) {
 				r.sharing.reconcile()
 				r.views.publish()
