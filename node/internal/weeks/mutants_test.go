@@ -76,8 +76,8 @@ var mutants = []mutant{
 	{
 		bug:     "timers stand still while the computer is off",
 		file:    "timerclock/timerclock.go",
-		right:   "s.Offsets = s.afterJump(date, expected)",
-		wrong:   "s.Offsets = s.afterJump(date, expected)\nif BUG && s.Time > 0 { s.Offsets = certain(expected - date) }",
+		right:   "s.Offsets = s.afterJump(date, expected, date < s.Floor)",
+		wrong:   "s.Offsets = s.afterJump(date, expected, date < s.Floor)\nif BUG && s.Time > 0 { s.Offsets = certain(expected - date) }",
 		promise: "a message disappears when its period ends",
 	},
 	{
