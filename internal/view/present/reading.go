@@ -192,7 +192,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 	}
 	read := f.Messages
 	isWatching := s.Seen() && !isJustInserted
-	if isWatching && s.read.skipped {
+	if isWatching && s.read.skipped && room.FirstUnread == s.read.late {
 		s.markVisible(ctx)
 	}
 	looks := isWatching && !s.read.skipped
