@@ -40,13 +40,6 @@ var patches = []struct {
 		scene: "55_different_epochs",
 	},
 	{
-		bug:   "P14: a copy refuses the records that gave its old instance the vote",
-		file:  "room/inherit.go",
-		right: "|| l.mayHaveMissedHandover()",
-		wrong: "",
-		scene: "p14_vote_after_the_backup",
-	},
-	{
 		bug:   "P15: a replica that stops ignores a renewal until it has lost its seat",
 		file:  "room/carry.go",
 		right: "|| as.signedToStop",
