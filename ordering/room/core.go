@@ -432,7 +432,8 @@ func (c *Core) Hear(now time.Time, d ordering.DeviceKey, m ordering.Message) err
 	p := c.peers.connected[d]
 	if p == nil {
 		// A busy caller may report a disconnection before the peer's last messages. An attestation is valid however
-		// late it is, and a signer that has stopped cannot repeat it (M14). Nobody repeats one for a device that has left.
+		// late it is, and a signer that has stopped cannot repeat it (M14). A device that has left gets only
+		// one last attestation, just before the members disconnect it (P15).
 		_, hasLeft := c.graph.Departure(c.cfg.Self.Device)
 		if a, ok := m.(*ordering.Attestation); ok && (hasLeft || c.graph.IsMailbox(c.cfg.Self.Device)) {
 			return c.handleSignal(d, a, true)

@@ -15,8 +15,9 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// spareInvite is an invite that arrived while this device still regarded itself as a member. The device may have been removed
-// while it was off, or its admitter may have, or its user may have left on another device. It then returns with this invite.
+// spareInvite is an invite that arrived while this device still regarded itself as a member. The device joins again with
+// this invite if its membership turns out to have ended. That is so if the device or its admitter was removed, or if the
+// user left on another device.
 type spareInvite struct {
 	link     invite.Link
 	isByUser bool                          // the user entered the invite, so it is stored
@@ -24,7 +25,8 @@ type spareInvite struct {
 	isNeeded bool                          // an inviter has answered that this device is no member
 }
 
-// KeepInvite keeps a spare invite until the node stops, unless the user has entered one. It never blocks.
+// KeepInvite keeps l in memory as the spare invite. An invite that the user has entered takes precedence over l.
+// KeepInvite never blocks.
 func (r *Room) KeepInvite(l invite.Link) {
 	r.calls.tryPost(func() {
 		if !r.joining.spare.isByUser {
