@@ -348,7 +348,8 @@ func (l *Log) Compact(keepFrom uint64) {
 	if to <= l.store.index {
 		return
 	}
-	l.pending = Save{Snapshot: &s, CompactTo: to - 1}
+	l.pending.Snapshot = &s
+	l.pending.CompactTo = to - 1
 }
 
 // Size returns the number of records in the log and the bytes of their data.

@@ -23,6 +23,9 @@ type finality struct {
 	waiting []control.Committed // committed, and not applied to the list yet (P12)
 	members int                 // last seen value of the graph's MembersVersion
 
+	// overrunAt is the index of an Epoch record whose cut omits entries that were final here, until that record is compacted.
+	overrunAt uint64
+
 	attestations *attestations
 
 	removedAdopted bool // the graph has no entry of a removed device that nothing links to
@@ -209,6 +212,7 @@ func (f *finality) add(accepted []dag.Accepted) {
 
 // makeReady runs every ordering step that can make progress and adds the results to the Ready.
 func (f *finality) makeReady() {
+	f.compactOverrun()
 	f.recover()
 	f.inherit()
 	if f.log.Held() != nil && !f.install.done && !f.cfg.mutantParkSnapshot() { // the snapshot may cover parked entries of a removed member (H6)
@@ -328,6 +332,9 @@ func (f *finality) applyCommitted() {
 		case *ordering.Batch:
 			r.Command, ready = f.takeBatch(c)
 		case *ordering.Epoch:
+			if f.overrunsCut(c) {
+				f.overrunAt = r.Index
+			}
 			ready = f.closeEpoch(c)
 		case *ordering.Checkpoint, nil:
 		}

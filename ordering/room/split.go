@@ -79,3 +79,29 @@ func (l *ledger) lostToRecovery(s *ordering.ReplicaStatus) bool {
 	_, differs := l.differsFrom(s)
 	return differs
 }
+
+// overrunsCut reports whether the list has emitted view entries beyond the cut of a record that closes the open epoch. That
+// happens only if the record's author inherited or recovered the vote without meeting this replica.
+func (l *ledger) overrunsCut(next *ordering.Epoch) bool {
+	open := l.list.Epoch()
+	if !l.isLamport() || next.Base != open.N {
+		return false
+	}
+	cut := make(ordering.Vector, len(next.Cut))
+	for _, end := range next.Cut {
+		cut[end.Origin] = end.Seq
+	}
+	return slices.ContainsFunc(open.View, func(v ordering.Origin) bool { return l.list.Emitted()[v] > cut[v] })
+}
+
+// compactOverrun replaces a record that the list has overrun by a snapshot. The records would lead others to another
+// list, so after a recovery by this replica they would start over without end.
+func (f *finality) compactOverrun() {
+	if f.overrunAt == 0 || len(f.waiting) > 0 {
+		return
+	}
+	f.log.Compact(f.overrunAt + 1)
+	if f.log.FeedsSnapshot(f.overrunAt - 1) {
+		f.overrunAt = 0
+	}
+}

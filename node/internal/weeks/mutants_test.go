@@ -39,6 +39,14 @@ var mutants = []mutant{
 		promise: "an edit, a vote or a deletion is never undone",
 	},
 	{
+		bug:     "a replica passes on records that do not lead to its own list",
+		file:    "../../ordering/room/finality.go",
+		right:   "if f.overrunsCut(c) {",
+		wrong:   "if f.overrunsCut(c) && !BUG {",
+		promise: promiseOfLowTraffic,
+		story:   "heir-omits-a-final-entry",
+	},
+	{
 		bug:     "a deleted text is only hidden",
 		file:    "erasure/release.go",
 		right:   "return waits, x.Forget(ctx, texts)",

@@ -93,6 +93,9 @@ func (w *world) reunite() {
 		})
 	}
 	w.settle(step{})
+	if w.recovered { // devices that fetch a room again and again can agree for a moment
+		w.rest(step{args: []string{restPeriod.String()}})
+	}
 }
 
 // settle waits until the devices that can reach each other have exchanged everything.
