@@ -121,9 +121,8 @@ func (v *View) NeedsFormerVoters() bool {
 	isMember := func(o ordering.Origin) bool { return v.Member[o.Device] }
 	// Former members get no entries, so nobody adopts a message while the view has only them (L8).
 	isStranded := v.Order.Tentative > 0 && v.Mode() == ordering.Lamport && !slices.ContainsFunc(v.Order.View, isMember)
-	// The former voters may have passed their votes on among themselves, and then elect nobody whom this replica hears.
-	isLeaderless := v.Order.Leader == ordering.Origin{} && !slices.ContainsFunc(v.Order.Voters, isMember)
-	waitsForLeader := v.Order.Tentative > 0 && isLeaderless
+	// Former voters may be unable to elect anybody: one of them may have the longest log, and they do not connect to each other.
+	waitsForLeader := v.Order.Tentative > 0 && v.Order.Leader == ordering.Origin{}
 	waits := len(v.Order.WaitingFor) > 0 || isStranded || waitsForLeader
 	return waits && slices.ContainsFunc(v.Order.Lost, isFormer)
 }

@@ -252,8 +252,8 @@ func TestOrderWithoutALeaderNeedsItsFormerVotersAlthoughTheyAreConnected(t *test
 	former := ordering.Origin{Device: ordering.DeviceKey{9}}
 	v.Members = []dag.Member{{Device: v.Origin.Device}, {Device: former.Device, Former: true}}
 	v.Order.Tentative = 1
-	v.Order.Voters = []ordering.Origin{former}
-	v.Order.Lost = v.Order.Voters
+	v.Order.Voters = []ordering.Origin{v.Origin, former}
+	v.Order.Lost = []ordering.Origin{former}
 	if !v.NeedsFormerVoters() {
 		t.Error("the room waits for nobody")
 	}
