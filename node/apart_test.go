@@ -495,6 +495,36 @@ func TestLaterAcceptanceOfARequestWinsOverARefusalOnAnotherDevice(t *testing.T) 
 	}
 }
 
+func TestLaterAcceptanceReachesTheRefusingDeviceThroughTheRequester(t *testing.T) {
+	t.Parallel()
+	for name, knowsRefusal := range map[string]bool{"the requester knows of the refusal": true, "nobody knows of it": false} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				ana, desk := anaWithBob(t)
+				laptop := desk.linkNew("laptop")
+				room, _ := ana.writeTo("Bob", "oi")
+				laptop.untilDirect(room, chat.WaitRequest, "oi")
+				desk.untilDirect(room, chat.WaitRequest, "oi")
+				switchOff(ana, desk, laptop)
+				desk.workAlone(func() { desk.succeeds(desk.AnswerRequest(t.Context(), room, false)) })
+				if knowsRefusal {
+					meetBriefly(desk, ana)
+				}
+				laptop.workAlone(func() {
+					laptop.succeeds(laptop.AnswerRequest(t.Context(), room, true))
+					laptop.writeTo("Ana", "hello")
+				})
+				meetBriefly(laptop, ana)
+
+				switchOn(ana, desk)
+				ana.writeTo("Bob", "dinner?")
+				desk.untilDirect(room, "", "oi", "hello", "dinner?")
+			})
+		})
+	}
+}
+
 func TestRequestsFromTwoDevicesOfOnePersonBecomeOneConversation(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

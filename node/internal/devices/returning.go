@@ -13,6 +13,7 @@ import (
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
@@ -97,4 +98,24 @@ func (ds *Devices) followAdmission(ctx context.Context, member ordering.DeviceKe
 	}
 	rand.Read(l.Secret[:]) // a member is accepted with any secret
 	return ds.join(ctx, ds.Book(), []string{l.String()})
+}
+
+// hasRefused reports whether this device has left a direct conversation without ever accepting it.
+func hasRefused(v *roomview.View) bool {
+	isLeftRequest := v.Pair.Kind == chat.Direct && !v.Pair.Began && v.Meta.State == roomview.StateLeft
+	return isLeftRequest && !v.Merged() && !v.Authors.IsOwnDevice(v.Origin.Device, v.Pair.Own)
+}
+
+// followAcceptance asks the requester for a direct conversation that this device has refused, and a linked one has accepted.
+func (ds *Devices) followAcceptance(ctx context.Context, r *replica.Room) error {
+	v := r.View()
+	l := invite.Link{Room: r.ID, Name: v.Meta.Name}
+	for d := range ds.rooms.LastDevicesOf(v.Pair.Other) {
+		l.Peers = append(l.Peers, invite.Peer{Device: d})
+	}
+	if len(l.Peers) == 0 {
+		return nil
+	}
+	rand.Read(l.Secret[:]) // the requester admits the person's devices with any secret
+	return r.JoinWith(ctx, l)
 }

@@ -265,6 +265,8 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 		s := r.View().Room.Settings
 		s.HideRead = value == people.Chosen
 		return true, ds.node.SetRoomSettings(ctx, about, s)
+	case kind == people.ChoiceRoom && value == people.Chosen && r != nil && hasRefused(r.View()):
+		return false, ds.followAcceptance(ctx, r)
 	case kind == people.ChoiceRoom && value == people.Chosen:
 		return inside, nil // [Devices.syncWith] requests the invite
 	case kind == people.ChoiceRoom && r != nil && mustJoinToLeave(r.View()):

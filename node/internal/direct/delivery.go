@@ -314,7 +314,9 @@ func (ds *Conversations) withinLimits(d ordering.DeviceKey, trusted bool) bool {
 func (ds *Conversations) Expects(r *replica.Room, d ordering.DeviceKey) bool {
 	v := r.View()
 	takesPart := v.Pair.Kind == chat.Direct && (v.Pair.Began || v.Authors.Joined(v.Pair.Own))
-	if !takesPart || v.Pair.Blocked || v.Former(d) {
+	hasRefusedInVain := v.HasLeft(d) && !v.Authors.IsOwnDevice(d, v.Pair.Other) && v.Authors.Joined(v.Pair.Other)
+	isGone := v.Former(d) && !hasRefusedInVain
+	if !takesPart || v.Pair.Blocked || isGone {
 		return false
 	}
 	return ds.Between(v.Pair.Own, v.Pair.Other) == r && ds.rooms.LastDevicesOf(v.Pair.Other)[d] != ""
