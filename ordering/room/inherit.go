@@ -39,7 +39,15 @@ func (l *ledger) mayInherit(peer ordering.Origin) bool {
 // maySupplyInheritance reports whether this replica accepts the predecessor's records from d, although d has no seat.
 // The rules of the room must allow d a vote, so that a lie gains d no more than it could get anyway (P9).
 func (l *ledger) maySupplyInheritance(d ordering.DeviceKey) bool {
-	return l.status.Conf.VotesAlone(l.cfg.Predecessor) && l.graph.IsMember(d) && l.peers.mayVote(d)
+	mayBeHeir := l.status.Conf.VotesAlone(l.cfg.Predecessor) || l.mayHaveMissedHandover()
+	return mayBeHeir && l.graph.IsMember(d) && l.peers.mayVote(d)
+}
+
+// mayHaveMissedHandover reports whether the predecessor may have received the only vote after the copy of its disk was made.
+// Only the member that handed the vote over has those records, and that member has no seat any more.
+func (l *ledger) mayHaveMissedHandover() bool {
+	isCopy := l.cfg.Predecessor != ordering.Origin{}
+	return isCopy && !l.status.Conf.Seats(l.cfg.Self) && l.peers.leader() == ordering.Origin{}
 }
 
 // inherit takes over the predecessor's vote as soon as that is allowed.

@@ -68,6 +68,13 @@ var patches = []struct {
 		scene: "p15_leaver_returns",
 	},
 	{
+		bug:   "P14: a copy refuses the records that gave its old instance the vote",
+		file:  "room/inherit.go",
+		right: "|| l.mayHaveMissedHandover()",
+		wrong: "",
+		scene: "p14_vote_after_the_backup",
+	},
+	{
 		bug:   "P10: a candidate with outdated seats gets no records",
 		file:  "room/election.go",
 		right: "f.peers.knownOf(from).electsAt = f.now",
