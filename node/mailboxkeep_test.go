@@ -297,3 +297,25 @@ func TestMailboxDropsRoomThatHasNotAddedItWithinADay(t *testing.T) {
 		box.until("it keeps only the lobby", func() bool { k := box.keeps(); return len(k) == 1 && k[0].Name == lobby })
 	})
 }
+
+func TestMailboxKeepsAnOldRoomWhileItFetchesTheRoomAgain(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := party(t, "n1")[0]
+		box, link := postOffice(t, "box")
+		ana.uses(link, false)
+		ana.untilRead(ana.untilShown(ana.say("named").ID).Text, isMailed)
+		time.Sleep(time.Second)
+		ana.stop()
+		meta := box.kept().View().Meta
+		genesis := must(box.kept().GenesisRun(t.Context()))(t)
+		entries := []storage.Entry{{Entry: genesis.First(), Run: 1, Sig: genesis.Sig}}
+		box.succeeds(box.host.Store.SetAside(t.Context(), &storage.Write{Room: meta.ID, Meta: &meta, Entries: entries}))
+
+		box = box.restartedLater(host.SettingMailboxRoom, "Since", 2)
+		time.Sleep(time.Minute)
+		if len(box.keeps()) != 1 {
+			t.Error("the mailbox has dropped the room")
+		}
+	})
+}

@@ -37,6 +37,10 @@ type record struct {
 
 	Founded time.Time           `json:",omitzero"` // the date in the room's genesis entry
 	Secret  replica.GroupSecret `json:",omitzero"`
+
+	// EntriesWhenNamed is how many entries the room had when the mailbox first saw a decision that names it. A copy with
+	// fewer entries is being fetched again.
+	EntriesWhenNamed uint64 `json:",omitzero"`
 }
 
 // trialStart returns when the trial of a room began. A room is not older than its genesis, so a date that was too early

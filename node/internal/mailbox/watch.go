@@ -7,6 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/p2p/wire"
@@ -87,6 +88,9 @@ func (m *Mailbox) checkRoom(ctx context.Context, r *replica.Room, ages bool) err
 		r.Log.Info("dropping a kept room", "why", why)
 		return m.drop(ctx, r)
 	}
+	if err := m.noteNamed(ctx, r, k); err != nil {
+		return err
+	}
 	if err := m.applyQuota(ctx, r, k); err != nil {
 		return err
 	}
@@ -109,13 +113,30 @@ func (m *Mailbox) checkRoom(ctx context.Context, r *replica.Room, ages bool) err
 	return nil
 }
 
+// isNamedIn reports whether a decision in the room has ever added this mailbox.
+func (m *Mailbox) isNamedIn(v *roomview.View) bool {
+	return slices.ContainsFunc(v.Mailboxes, func(b dag.Mailbox) bool { return b.Device == m.host.Device })
+}
+
+// noteNamed sets [record.EntriesWhenNamed], once.
+func (m *Mailbox) noteNamed(ctx context.Context, r *replica.Room, k *storedRoom) error {
+	m.mu.Lock()
+	isNoted := k.EntriesWhenNamed > 0
+	m.mu.Unlock()
+	v := r.View()
+	if isNoted || !m.isNamedIn(v) {
+		return nil
+	}
+	return m.change(ctx, r.ID, func(rec *record) { rec.EntriesWhenNamed = v.Entries })
+}
+
 // whyDrop returns the reason to drop a room, or "" if the room must be kept.
 func (m *Mailbox) whyDrop(r *replica.Room, k *storedRoom) string {
 	m.mu.Lock()
 	rec := k.record
 	m.mu.Unlock()
 	v := r.View()
-	named := slices.ContainsFunc(v.Mailboxes, func(b dag.Mailbox) bool { return b.Device == m.host.Device })
+	named := m.isNamedIn(v) || v.Entries < rec.EntriesWhenNamed
 	// Members would wait for good for a mailbox that has dropped a room in which it has a seat.
 	hasSeat := votes(v, m.host.Device) || slices.Contains(v.Order.Learners, v.Origin)
 	switch {
