@@ -319,11 +319,14 @@ func (s *Session) mayBeAboveScreen(ctx context.Context, id string) bool {
 	f := &s.feed
 	below := f.Messages[f.index(id)+1:]
 	wasRead := func(m chat.Message) bool { return m.Arrival <= s.read.reported.arrival }
-	if len(below) < minVisible || !slices.ContainsFunc(below, wasRead) {
+	if !slices.ContainsFunc(below, wasRead) {
 		return false
 	}
 	m, err := f.find(ctx, id)
-	return err == nil && !wasRead(m) && m.Position < below[0].Position
+	if err != nil || len(below) < assumedVisible(&m, s.Now()) {
+		return false
+	}
+	return !wasRead(m) && m.Position < below[0].Position
 }
 
 // hasPassed reports whether the message id is not visible, and is above a visible message. It also reports true while the

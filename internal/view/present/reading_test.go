@@ -91,9 +91,10 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 
 func TestPageThatReportsNoRowsLeavesAnOlderMessageUnread(t *testing.T) {
 	n, s := watchEnd(t)
+	s.Now = func() time.Time { return fakenode.Start.AddDate(0, 0, 7) }
 	s.SetInView("a", nil)
 	s.publish(t.Context())
-	older := insertOlder(n, "a", len(n.Messages["a"])-20)
+	older := insertOlder(n, "a", len(n.Messages["a"])-1) // the last message may fill the screen
 	s.Load(t.Context())
 	if s.read.reported.arrival >= older.Arrival || !s.latest.Load().Skipped {
 		t.Fatal("the message is marked as read")

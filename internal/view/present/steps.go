@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/memo"
@@ -17,8 +18,17 @@ import (
 // maxSharedDocked is the largest number of docked cards with which a session can share a step.
 const maxSharedDocked = 4
 
-// minVisible is the number of messages that every screen is assumed to show.
-const minVisible = 3
+// crossingTime is the age up to which a message may have crossed others on the network.
+const crossingTime = 10 * time.Second
+
+// assumedVisible returns how many of the last messages every screen is assumed to show when m arrives. Messages that cross
+// are too common to ask every page for its rows.
+func assumedVisible(m *chat.Message, now time.Time) int {
+	if now.Sub(m.Time) < crossingTime {
+		return 3
+	}
+	return 1
+}
 
 // A step is the result of loading one change, in a form that other sessions can copy.
 //
@@ -74,9 +84,11 @@ func newStep(ctx context.Context, was, now *Snapshot, from string, f *Feed, view
 		reloaded: now.Looks != was.Looks,
 		people:   map[string]bool{},
 	}
+	arrival := time.Now()
 	sameReaction := func(a, b chat.Reaction) bool { return a.Mine == b.Mine && a.Emoji == b.Emoji }
 	for i := range now.Messages {
 		m := &now.Messages[i]
+		minVisible := assumedVisible(m, arrival)
 		switch old := was.Message(m.ID); {
 		case old != nil && slices.EqualFunc(old.Reactions, m.Reactions, sameReaction):
 		case old != nil, len(m.Reactions) > 0, m.Deleted(): // another reader may be the one who reacted or deleted
