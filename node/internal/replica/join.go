@@ -278,7 +278,24 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 		copy(req.Proof[:], ed25519.Sign(l.Key(), JoinProof(req, admitter)))
 		return req
 	}
-	return j.Host.Net.JoinObserved(ctx, addrs, known, requestFor, noteKept)
+	reply, via, err := j.Host.Net.JoinObserved(ctx, addrs, known, requestFor, noteKept)
+	isWelcome := err == nil && reply.Refused == ""
+	if isWelcome && v.IsMailbox(via) && j.followsRemovedDevice(l) {
+		reply = wire.JoinReply{Refused: wire.RefusedRevoked}
+	}
+	return reply, via, err
+}
+
+// followsRemovedDevice reports whether l comes from a linked device that was removed before any member accepted this one. A
+// mailbox may still hold that device's Admit entry.
+func (j *joining) followsRemovedDevice(l invite.Link) bool {
+	v := j.View()
+	wasAccepted := v.Member[j.Host.Device] || v.Former(j.Host.Device)
+	if wasAccepted || len(l.Peers) == 0 {
+		return false
+	}
+	inviter := l.Peers[0].Device
+	return j.People.Linked.Has(inviter) && v.Expelled(inviter)
 }
 
 // wait records why the join is still pending.

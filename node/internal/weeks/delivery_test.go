@@ -263,6 +263,9 @@ func (s *screen) isStrandedRequest() bool {
 }
 
 func (s *screen) hasRightMembers() error {
+	if s.Waiting.Reason == chat.WaitHistory {
+		return errors.New("the device still waits for the history")
+	}
 	if !s.isMember() || s.isStrandedRequest() {
 		return nil
 	}

@@ -1,4 +1,4 @@
-# A device whose admission only the mailbox accepts asks less and less often.
+# A device whose admission only the mailbox accepts gives up, and comes to rest.
 ana start 0s
 ana create g1 leader
 bob start 0s
