@@ -452,3 +452,24 @@ func TestUnacceptedDirectConversationFollowsARenameInTheGroup(t *testing.T) {
 		ana.until("the title is the same after a restart", func() bool { return ana.state(room).Name == "Robert" })
 	})
 }
+
+func TestAcceptedDirectConversationFollowsARenameInTheGroup(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		switchOn(ana, bob)
+		room, _ := ana.writeTo("Bob", "oi")
+		bob.untilDirect(room, chat.WaitRequest, "oi")
+		bob.succeeds(bob.AnswerRequest(t.Context(), room, true))
+		ana.untilDirect(room, "", "oi")
+		switchOff(ana, bob)
+		bob.workAlone(func() { bob.succeeds(bob.SetUsername(t.Context(), "Bert")) })
+		meetBriefly(bob, cid)
+		switchOn(ana, cid)
+		ana.until("the title has changed", func() bool { return ana.state(room).Name == "Bert" })
+		switchOff(ana, cid)
+		switchOn(ana)
+		ana.until("the title is the same after a restart", func() bool { return ana.state(room).Name == "Bert" })
+	})
+}

@@ -246,12 +246,34 @@ func (g *Registry) NameOf(d ordering.DeviceKey) string {
 	return name
 }
 
-// RefreshRequests updates the views of the direct conversations that await the other person's answer, since they take
-// that person's name from other rooms. It never blocks.
-func (g *Registry) RefreshRequests() {
+// RefreshDirects updates the views of the direct conversations that depend on the groups: those that await the other
+// person's answer, and those whose other person has a new name.
+func (g *Registry) RefreshDirects() {
 	for _, r := range g.All() {
-		if r.View().Room.Waiting.Reason == chat.WaitConsent {
+		v := r.View()
+		if v.Room.Waiting.Reason == chat.WaitConsent || v.Pair.OtherName != g.NameOfPartner(v) {
 			r.Reconcile()
 		}
 	}
+}
+
+// NameOfPartner returns the name of the other person of a direct conversation, or "". It takes the name from the room that
+// has that person's latest entry, because third members carry a rename only in groups.
+func (g *Registry) NameOfPartner(direct *roomview.View) string {
+	if direct.Pair.Kind != chat.Direct {
+		return ""
+	}
+	partner := direct.Pair.Other
+	name, _ := direct.Authors.NameOf(ordering.DeviceKey{}, partner)
+	_, latest := direct.LatestNameOf(partner)
+	for _, r := range g.All() {
+		group := r.View()
+		if group.Private() || !group.Inside() {
+			continue
+		}
+		if inGroup, at := group.LatestNameOf(partner); name == "" || at.After(latest) {
+			name, latest = inGroup, at
+		}
+	}
+	return name
 }

@@ -5,6 +5,7 @@ import (
 
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
@@ -35,8 +36,10 @@ type siblings interface {
 	MembersChanged()
 	// NameChanged announces the name of the node's own person in all rooms. It does not wait.
 	NameChanged()
-	// RefreshRequests updates the views of the direct conversations that await the other person's answer.
-	RefreshRequests()
+	// RefreshDirects updates the views of the direct conversations after the members of a group have changed.
+	RefreshDirects()
+	// NameOfPartner returns the latest known name of the other person of a direct conversation, or "".
+	NameOfPartner(*roomview.View) string
 	// SetDisk records the disk's write error, or nil if the disk is writable again.
 	SetDisk(error)
 	// KeepAlone adds settings to put that pin the current instance id for each room that must not switch to a

@@ -16,7 +16,7 @@ func (vs *views) notifyPairChange(old, v *roomview.View, membersChanged bool) {
 		vs.onAgreed()
 	}
 	if membersChanged && !v.Private() {
-		vs.Siblings.RefreshRequests()
+		vs.Siblings.RefreshDirects()
 	}
 	if !v.Private() || old == nil {
 		return
@@ -36,17 +36,6 @@ func (vs *views) notifyPairChange(old, v *roomview.View, membersChanged bool) {
 			PersonID: v.Room.With.ID,
 		})
 	}
-}
-
-// nameOfAddressee returns the name that the groups show for a person who has yet to accept this direct conversation, or "".
-func (vs *views) nameOfAddressee(v *roomview.View) (name string) {
-	if v.Pair.Kind != chat.Direct || v.Authors.Joined(v.Pair.Other) {
-		return ""
-	}
-	for _, onDevice := range vs.Siblings.DevicesOf(v.Pair.Other) {
-		name = max(name, onDevice)
-	}
-	return name
 }
 
 // isOnline reports whether any device of a person is shown as online, whichever rooms it shares with this node.

@@ -400,7 +400,7 @@ func (vs *views) fillSummary(v *roomview.View) {
 	vs.requests.show(v)
 	v.ShowMailboxes(vs.fullAt)
 	if v.Private() {
-		v.Room.Name = cmp.Or(vs.nameOfAddressee(v), v.Room.Name)
+		v.Pair.OtherName = vs.Siblings.NameOfPartner(v)
 		v.ShowPair(v.IsBeingRequested() && vs.isOnline(v.Pair.Other))
 	}
 	if v.Room.State == chat.Joining {

@@ -1,6 +1,7 @@
 package roomview
 
 import (
+	"cmp"
 	"slices"
 
 	"tertulia/chat"
@@ -17,6 +18,7 @@ import (
 type Pairing struct {
 	Kind       chat.RoomKind
 	Own, Other ordering.PersonKey
+	OtherName  string                        // the latest name of Other that any room knows, or ""
 	Began      bool                          // the local person created the room
 	Agreed     bool                          // the local person has accepted, or need not be asked
 	Blocked    bool                          // the local person has blocked the other
@@ -141,9 +143,7 @@ func (v *View) ShowPair(onlineElsewhere bool) {
 		}
 	}
 	if c.Kind == chat.Direct {
-		if name, known := v.Authors.NameOf(ordering.DeviceKey{}, v.Pair.Other); known {
-			c.Name = name
-		}
+		c.Name = cmp.Or(v.Pair.OtherName, c.Name)
 		c.With = v.PersonOf(v.Pair.Other, c.Name)
 		c.With.Blocked = v.Pair.Blocked
 		c.Name = c.With.Called()
