@@ -59,12 +59,13 @@ func (l *Log) Feed(peerCommit uint64) (data []byte, upTo uint64) {
 
 // Ack returns a message that acknowledges the committed records to the leader, or false if no leader is
 // known. Send it on first contact with the leader after Open and after each reconnect, because a leader that
-// sent a snapshot waits for this reply.
+// sent a snapshot waits for this reply. An outdated log sends none, because the leader may have other records at the same
+// indexes, and would give a vote to a replica that is about to start over (P11).
 func (l *Log) Ack() (Envelope, bool) {
 	st := l.node.BasicStatus()
 	to, known := l.seats.owner(st.Lead)
 	followsLeader := known && st.Lead != l.self && st.Lead != raft.None
-	if l.ended || !followsLeader {
+	if l.ended || !followsLeader || l.Outdated() {
 		return Envelope{}, false
 	}
 	index := min(st.GetCommit(), l.durable, l.tail.from-1)

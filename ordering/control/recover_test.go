@@ -77,6 +77,9 @@ func TestCreatorRecoversLogAfterLosingMajorityOfVoters(t *testing.T) {
 		if r.log.Diverged() || r.log.Replaced() {
 			t.Errorf("%s: diverged %t, replaced %t", r.self.Tag(), r.log.Diverged(), r.log.Replaced())
 		}
+		if _, acks := r.log.Ack(); acks {
+			t.Errorf("%s acknowledges records that the recovery has replaced", r.self.Tag())
+		}
 	}
 }
 
