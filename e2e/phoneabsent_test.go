@@ -84,6 +84,9 @@ func TestAnOlderMessageAboveThePhonesScreenStaysUnread(t *testing.T) {
 	}
 	carla.up()
 	bia.do("holds", `document.querySelector(".up .badge")?.textContent === "1"`)
+	writer.writes("Item 30")
+	bia.sees(row("Item 30"))
+	bia.do("holds", `document.querySelector(".up .badge")?.textContent === "1"`) // the visible message is read
 	bia.do("holds", `(document.querySelector(".up").click(), true)`)
 	bia.sees(row("The mill is closed"))
 	bia.do("holds", `!document.querySelector(".badge")`)

@@ -192,8 +192,9 @@ func (s *Session) markRead(ctx context.Context) bool {
 	}
 	read := f.Messages
 	isWatching := s.Seen() && !isJustInserted
+	markedVisible := false
 	if isWatching && s.read.skipped && room.FirstUnread == s.read.late {
-		s.markVisible(ctx)
+		markedVisible = s.markVisible(ctx)
 	}
 	looks := isWatching && !s.read.skipped
 	atEnd := !f.Newer && s.follows()
@@ -214,7 +215,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 	}
 	rereading := !atEnd && room.Unread == 0
 	if !looks || len(read) == 0 || rereading {
-		return false
+		return markedVisible
 	}
 	last := &read[len(read)-1]
 	now := mark{position: last.Position, arrival: newestArrival(read), final: finals(read)}
@@ -255,23 +256,30 @@ func (s *Session) markRead(ctx context.Context) bool {
 	return true
 }
 
+// seenMarker is the part of [chat.CarefulReading] that the readers of web pages implement too.
+type seenMarker interface {
+	MarkSeen(ctx context.Context, room string, ids []string) error
+}
+
 // markVisible marks only the visible messages as read, because a read position would also cover unseen ones above them.
-func (s *Session) markVisible(ctx context.Context) {
-	node, ok := s.node.(chat.CarefulReading)
+// It reports whether it has called the node.
+func (s *Session) markVisible(ctx context.Context) bool {
+	node, ok := s.node.(seenMarker)
 	if !ok {
-		return
+		return false
 	}
 	visible := slices.DeleteFunc(slices.Clone(s.viewed()), func(id string) bool {
 		i := s.feed.index(id)
 		return i < 0 || !countsAsUnread(&s.feed.Messages[i])
 	})
 	if len(visible) == 0 || slices.Equal(visible, s.read.seen) {
-		return
+		return false
 	}
 	s.read.seen = visible
 	if err := node.MarkSeen(ctx, s.feed.room, visible); err != nil && ctx.Err() == nil {
 		slog.Warn("messages not marked as read", "room", s.feed.room, "err", err)
 	}
+	return true
 }
 
 // sendMark marks the open room as read up to position. If the node ignores the mark because its first unread message is not

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"golang.org/x/text/unicode/norm"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/memo"

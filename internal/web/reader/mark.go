@@ -114,6 +114,27 @@ func (p *Phone) MarkRead(ctx context.Context, room, position string) error {
 	return nil
 }
 
+// MarkSeen marks single messages as read. A mark that names a message covers the earlier ones from the same computer, so a
+// message stays unread while one of those is.
+func (p *Phone) MarkSeen(ctx context.Context, _ string, ids []string) error {
+	mark, _ := p.Mark()
+	recent, err := p.cache.recent(ctx)
+	if err != nil || mark.UpTo == "" {
+		return err
+	}
+	unseen := slices.DeleteFunc(p.unread.ids(mark, recent.Messages), func(id string) bool { return slices.Contains(ids, id) })
+	next := mark
+	for _, id := range ids {
+		if covered := chat.MessageSetOf(id); !slices.ContainsFunc(unseen, covered.Has) {
+			next.Beyond = next.Beyond.Union(covered)
+		}
+	}
+	if !next.coversSameAs(mark) {
+		p.setMark(next)
+	}
+	return nil
+}
+
 // advance returns the mark of a guest who has read what old covers, and the messages up to the one that to names.
 func (p *Phone) advance(ctx context.Context, old, to Mark) (Mark, error) {
 	type key struct {

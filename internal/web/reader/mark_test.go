@@ -225,6 +225,24 @@ func TestOfflineReadingDoesNotCoverAMessageInsertedAfterwards(t *testing.T) {
 	}
 }
 
+func TestGuestReadsVisibleMessagesBelowAnUnreadOlderOne(t *testing.T) {
+	n := newRoomNode()
+	n.write("bob", 9)
+	p := n.phone(t, "")
+	older := n.write("cid", 5)
+	visible := []string{n.write("bob", 10), n.write("cid", 11)}
+	n.room(t, p)
+	if err := p.MarkSeen(t.Context(), "room", visible); err != nil {
+		t.Fatal(err)
+	}
+	// The mark cannot name the second message of cid without the first.
+	for _, page := range []*Phone{p, n.phone(t, markText(p))} {
+		if r := n.room(t, page); r.Unread != 2 || r.FirstUnread != older {
+			t.Errorf("%d messages from %q are unread, want 2 from %q", r.Unread, r.FirstUnread, older)
+		}
+	}
+}
+
 // ownerNode is a roomNode with a read position.
 type ownerNode struct {
 	*roomNode

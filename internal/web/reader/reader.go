@@ -45,6 +45,14 @@ func (o *Own) MarkRead(_ context.Context, room, position string) error {
 	return nil
 }
 
+// MarkSeen marks single messages as read. They need no confirmation, because the page has reported them as visible.
+func (o *Own) MarkSeen(ctx context.Context, room string, ids []string) error {
+	if node, ok := o.Node.(chat.CarefulReading); ok {
+		return node.MarkSeen(ctx, room, ids)
+	}
+	return nil
+}
+
 // Confirm passes a mark that the page has displayed to the node, unless the mark would cover a message that has arrived since.
 func (o *Own) Confirm(ctx context.Context, m Mark) error {
 	r, err := o.Node.Room(ctx, m.Room)

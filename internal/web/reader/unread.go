@@ -147,7 +147,7 @@ func (u *unread) scan(messages []chat.Message, from int, mark Mark) (tentative [
 			}
 			u.stale = u.stale || m.SenderID == u.of.ID || foundMentions()
 		}
-		if !rowview.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() || mark.Beyond.Has(m.ID) {
+		if !u.canBeUnread(m) || mark.Beyond.Has(m.ID) {
 			continue
 		}
 		x := unreadMessage{m.ID, m.Position, blockOf(m.Index), u.renames.Mentioned(m, &u.of, u.people), false}
@@ -162,4 +162,22 @@ func (u *unread) scan(messages []chat.Message, from int, mark Mark) (tentative [
 		}
 	}
 	return tentative
+}
+
+// canBeUnread reports whether m counts as unread until the person has seen it.
+func (u *unread) canBeUnread(m *chat.Message) bool {
+	return rowview.IsChatMessage(m) && m.SenderID != u.of.ID && !m.Deleted()
+}
+
+// ids returns the IDs of the unread messages: the final ones that count has found, and those in newest. An ID may occur twice.
+func (u *unread) ids(mark Mark, newest []chat.Message) (ids []string) {
+	for _, x := range u.finals {
+		ids = append(ids, x.id)
+	}
+	for i := range newest {
+		if m := &newest[i]; u.canBeUnread(m) && !mark.covers(m.ID, m.Position) {
+			ids = append(ids, m.ID)
+		}
+	}
+	return ids
 }
