@@ -549,6 +549,33 @@ func TestRequestsFromTwoDevicesOfOnePersonBecomeOneConversation(t *testing.T) {
 	})
 }
 
+func TestMessageThatIsMovedToAnotherDirectConversationBringsNoOldNameBack(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk := anaWithBob(t)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		desk.stop()
+		laptop.succeeds(laptop.SetUsername(t.Context(), "Bert"))
+		room, _ := laptop.writeTo("Ana", "from the laptop")
+		ana.untilDirect(room, chat.WaitRequest, "from the laptop")
+		ana.succeeds(ana.AnswerRequest(t.Context(), room, true))
+		time.Sleep(meetingTime)
+		switchOff(ana, laptop)
+		switchOn(desk)
+		desk.writeTo("Ana", "from the desk")
+		switchOn(ana)
+		time.Sleep(time.Minute)
+		isFromDesk := func(m chat.Message) bool { return m.Text == "from the desk" }
+		if page := must(ana.Page(t.Context(), chat.PageQuery{Room: room}))(t); !slices.ContainsFunc(page.Messages, isFromDesk) {
+			t.Fatalf("the conversation has only %+v", page.Messages)
+		}
+		if title := ana.state(room).Name; title != "Bert" {
+			t.Errorf("the title is %q", title)
+		}
+	})
+}
+
 func TestRequestThatWasAnsweredOnOneDeviceIsReadOnTheOther(t *testing.T) {
 	t.Parallel()
 	for _, anaQuitsFirst := range [][2]bool{{false, false}, {false, true}, {true, false}, {true, true}} {

@@ -151,6 +151,9 @@ func TestReturnAfterDeletionThroughAnUnawareMemberOutlastsTheOldLeave(t *testing
 		switchOn(ana)
 		bob.join(ana.invite(chat.InviteOptions{Uses: 1}))
 		time.Sleep(meetingTime)
+		if lines := ana.lines(); lines[len(lines)-1].Kind != chat.KindJoined || lines[len(lines)-1].Sender != "Bob" {
+			t.Errorf("the history ends with %+v", lines[len(lines)-1])
+		}
 		ana.stop()
 		id := bob.say("back").ID
 		switchOn(cid)
@@ -161,6 +164,15 @@ func TestReturnAfterDeletionThroughAnUnawareMemberOutlastsTheOldLeave(t *testing
 		for _, r := range nodes {
 			r.untilFinal(id)
 			r.wantMembers(3)
+			var last chat.Kind
+			for _, m := range r.lines() {
+				if m.Sender == "Bob" && !m.Kind.Said() {
+					last = m.Kind
+				}
+			}
+			if last != chat.KindJoined {
+				t.Errorf("the last notice about Bob is %q", last)
+			}
 		}
 	})
 }

@@ -324,7 +324,7 @@ func TestTheHistorySaysThatARemovedMemberIsBack(t *testing.T) {
 		b.say("and a restart adds none")
 		a.until("that is here", func() bool { return len(a.history()) == 1 })
 		inRoom(b, func(r *replica.Room) bool {
-			r.Probe().Outbox.AnnounceRejoin()
+			r.Probe().Joining.AnnounceReturn()
 			r.Probe().Outbox.AnnounceSelf()
 			return true
 		})

@@ -10,9 +10,11 @@ import (
 	"tertulia/internal/view/rowview"
 )
 
-// minLateShown is how long after its insertion an older message can first count as read. The next batch of a backlog may
-// push the message off the screen.
-const minLateShown = time.Second
+// How long after its insertion an older message can first count as read.
+const (
+	minLateShown          = time.Second     // the next batch of a backlog may push the message off the screen
+	minLateTentativeShown = 4 * time.Second // the final order may move the message, and a member passes it on in about 3 s (P15)
+)
 
 // readState tracks how far the user has read in the open room. Messages count as read up to an arrival number,
 // regardless of their place in the order.
@@ -22,7 +24,7 @@ type readState struct {
 
 	skipped  bool      // see Snapshot.Skipped
 	late     string    // ID of the last unread message that set skipped because it was inserted above a visible one
-	lateAt   time.Time // when late was set
+	lateDue  time.Time // when late can first count as read
 	seen     []string  // the IDs in the last call of MarkSeen
 	answered bool      // the user has sent a message, and the node has not been told of the reading yet
 
@@ -183,10 +185,9 @@ func (s *Session) markRead(ctx context.Context) bool {
 		return false
 	}
 	if room.FirstUnread != s.read.late && s.isInsertedUnseen(ctx, room.FirstUnread) {
-		s.read.skipped, s.read.late, s.read.lateAt = true, room.FirstUnread, s.Now()
-		time.AfterFunc(minLateShown, func() { s.ask(request{kind: reqRead}) })
+		s.noteInserted(room.FirstUnread)
 	}
-	isJustInserted := room.FirstUnread != "" && room.FirstUnread == s.read.late && s.Now().Sub(s.read.lateAt) < minLateShown
+	isJustInserted := room.FirstUnread != "" && room.FirstUnread == s.read.late && s.Now().Before(s.read.lateDue)
 	if s.read.skipped || isJustInserted && len(s.viewed()) > 0 {
 		s.read.skipped = s.hasPassed(room.FirstUnread)
 	}
@@ -254,6 +255,21 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.upTo = max(s.read.upTo, now.arrival)
 	}
 	return true
+}
+
+// noteInserted keeps an older message that has just been inserted unread, until it has stayed on the screen for a while.
+func (s *Session) noteInserted(id string) {
+	wait := minLateShown
+	if i := s.feed.index(id); i >= 0 {
+		m := &s.feed.Messages[i]
+		if m.State == chat.Tentative && s.Now().Sub(m.Time) >= crossingTime {
+			wait = minLateTentativeShown
+		}
+	}
+	s.read.skipped = true
+	s.read.late = id
+	s.read.lateDue = s.Now().Add(wait)
+	time.AfterFunc(wait, func() { s.ask(request{kind: reqRead}) })
 }
 
 // seenMarker is the part of [chat.CarefulReading] that the readers of web pages implement too.

@@ -89,6 +89,25 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 	}
 }
 
+func TestOlderTentativeMessageStaysUnreadUntilTheFinalOrderCanHaveMovedIt(t *testing.T) {
+	n, s := watchEnd(t)
+	end := len(n.Messages["a"])
+	older := insertOlder(n, "a", end-1)
+	n.Messages["a"][end-1].Time = s.Now().Add(-time.Hour)
+	last := n.Messages["a"][end].ID
+	s.SetInView("a", []string{last})
+	s.Load(t.Context())
+	s.SetInView("a", []string{older.ID, last})
+	inserted := s.Now()
+	for _, shown := range []time.Duration{2500 * time.Millisecond, minLateTentativeShown} {
+		s.Now = func() time.Time { return inserted.Add(shown) }
+		s.publish(t.Context())
+		if isRead := s.read.reported.arrival >= older.Arrival; isRead != (shown == minLateTentativeShown) {
+			t.Errorf("read after %s: %t", shown, isRead)
+		}
+	}
+}
+
 func TestPageThatReportsNoRowsLeavesAnOlderMessageUnread(t *testing.T) {
 	n, s := watchEnd(t)
 	s.Now = func() time.Time { return fakenode.Start.AddDate(0, 0, 7) }
@@ -106,7 +125,7 @@ func TestPageThatReportsNoRowsLeavesAnOlderMessageUnread(t *testing.T) {
 			t.Fatalf("the message still counts as skipped with the rows %q", visible)
 		}
 	}
-	later := s.Now().Add(minLateShown)
+	later := s.Now().Add(minLateTentativeShown)
 	s.Now = func() time.Time { return later }
 	s.publish(t.Context())
 	if s.read.reported.arrival < older.Arrival {

@@ -40,7 +40,7 @@ func (ds *Conversations) Merge(ctx context.Context, r *replica.Room) error {
 			return err
 		}
 	}
-	return nil
+	return to.AnnounceSelf(ctx) // the copies have the name under which they were written
 }
 
 // Successor returns the ID of the room into which room ref was merged, or ref if it was not merged.

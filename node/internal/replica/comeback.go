@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -40,6 +41,26 @@ func (j *joining) endedMembership(ctx context.Context) endedMembership {
 		return endedMembership{}
 	}
 	return endedMembership{admit: ordering.Hash(stored), leave: ordering.Hash(stored[ordering.HashSize:])}
+}
+
+// AnnounceReturn says in the history that this device is back, unless it has joined for the first time or has only fetched the
+// room again.
+func (j *joining) AnnounceReturn() {
+	g := j.state.core.Graph()
+	admitted := g.Admissions(j.Host.Device, 1)
+	hasDeletedRoom := j.endedMembership(j.state.ctx) != endedMembership{}
+	if len(admitted) > 0 && (g.EverWent(j.Host.Device) || hasDeletedRoom) {
+		j.outbox.announceRejoin(admitted[0])
+	}
+}
+
+// answerLateLeave says again that this device is back if e is its own Leave entry, and has arrived after the return. The
+// history would otherwise end with the line that says "left".
+func (r *Room) answerLateLeave(e *ordering.Entry) {
+	isOwnLeave := e.Kind == ordering.KindLeave && e.Origin.Device == r.device
+	if isOwnLeave && r.meta.State == string(chat.Joined) && r.core.Graph().IsMember(r.device) {
+		r.outbox.announceRejoin(e.Ref())
+	}
 }
 
 // admitAgain handles the request of a device that is a member here, but says that it has left since its last admission.

@@ -320,6 +320,7 @@ func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 			if (e.Kind.Said() || e.Kind == ordering.LineEdited) && e.Client != nil {
 				r.presence.ClearTyping(e.Origin.Device, ordering.PersonKey(e.Client.Key))
 			}
+			r.answerLateLeave(e)
 			r.keys.take(e, r.core.Graph())
 			r.lines.takePhoneDecision(e, r.core.Graph())
 			if e.Kind == ordering.KindAdmit {

@@ -509,7 +509,7 @@ func (j *joining) complete() {
 	j.lines.changedFrom = chat.BeforeAll
 	j.emitState()
 	j.orphans.salvage()
-	j.outbox.AnnounceRejoin()
+	j.AnnounceReturn()
 	if replay := j.replayRemoval; replay != nil {
 		j.replayRemoval = nil
 		replay()

@@ -24,11 +24,12 @@ func (r *Room) handleLateEdits(entries []*ordering.Entry) {
 	var missed []ordering.EntryID
 	for _, e := range entries {
 		edit, original := r.lateEditOf(e)
-		switch {
-		case edit == nil:
-		case r.IsOwnDevice(edit.Origin.Device):
-			r.endTimer(original.ID) // or this device would show its owner's outdated text for a whole period
-		case r.hasMissed(edit, &original):
+		if edit == nil {
+			continue
+		}
+		isOwn := r.IsOwnDevice(edit.Origin.Device)
+		r.dropOutdated(original.ID, isOwn)
+		if !isOwn && r.hasMissed(edit, &original) {
 			missed = append(missed, edit.ID())
 		}
 	}
@@ -109,10 +110,12 @@ func (r *Room) hasMissed(edit *ordering.Entry, original *storage.Row) bool {
 	return !slices.ContainsFunc(r.View().LinkedDevices(r.People.Linked.Has), holdsEdit)
 }
 
-// endTimer makes a message that is still shown disappear with the next pass of the eraser.
-func (r *Room) endTimer(message ordering.EntryID) {
+// dropOutdated makes a message whose edit cannot be shown disappear with the next pass of the eraser. Otherwise the device
+// would show the replaced text for a whole period. Another person's message keeps its timer if it is shown already.
+func (r *Room) dropOutdated(message ordering.EntryID, isOwn bool) {
 	timer, found, err := r.Host.Store.ExpiryOf(r.ctx, r.ID, message)
-	if found && (timer.Stage == storage.StageWaiting || timer.Stage == storage.StageRunning) {
+	isShown := timer.Stage == storage.StageWaiting || timer.Stage == storage.StageRunning
+	if found && (timer.Stage == storage.StageWithheld || isShown && isOwn) {
 		timerclock.Start(&timer, 0)
 		err = r.Host.Store.UpdateExpiries(r.ctx, r.ID, []storage.Expiry{timer})
 	}

@@ -63,8 +63,14 @@ func (l *orphans) salvage() {
 			case <-ctx.Done():
 			}
 		}
-		l.calls.post(ctx, func() { l.busy = false }) //nolint:errcheck // stopping
+		l.calls.post(ctx, l.finish) //nolint:errcheck // stopping
 	})
+}
+
+// finish ends a salvage. The reposted messages have the name under which they were written, which may be outdated.
+func (l *orphans) finish() {
+	l.busy = false
+	l.outbox.AnnounceSelf()
 }
 
 // repostAll reposts the entries of each set-aside copy. It drops a copy only once this device's messages from it

@@ -95,13 +95,10 @@ func (o *outbox) leftLines() (says []*PendingEntry) {
 	return says
 }
 
-// AnnounceRejoin queues new "joined" lines for this device's earlier authors after the device left or was
-// removed and has been readmitted. The lines are written once per admission, ahead of any other entry.
-func (o *outbox) AnnounceRejoin() {
-	admitted := o.state.core.Graph().Admissions(o.Host.Device, 1)
-	if len(admitted) == 0 || !o.state.core.Graph().EverWent(o.Host.Device) { // the device may only have refetched the room
-		return
-	}
+// announceRejoin queues new "joined" lines for this device's earlier authors after the device left or was
+// removed and has been readmitted. The lines are written once for each cause: the new Admit entry, or a Leave entry that
+// arrives after it.
+func (o *outbox) announceRejoin(cause ordering.Ref) {
 	for _, a := range o.lines.Authors[o.Host.Device] {
 		key, ok := o.People.KeyOf(a.Person)
 		if !ok {
@@ -111,7 +108,7 @@ func (o *outbox) AnnounceRejoin() {
 		if a.Marks&storage.AuthorAtHome != 0 {
 			purpose = clientid.Joined
 		}
-		id := purpose.ID("/" + admitted[0].String())
+		id := purpose.ID("/" + cause.String())
 		o.Enqueue(o.StampedEntry(key, ordering.LineJoined, id, ordering.Payload{Name: a.Name}))
 	}
 }
