@@ -18,7 +18,10 @@ import (
 func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.JoinRequest) wire.JoinReply {
 	r := n.rooms.Room(req.Room)
 	name, err := naming.Clean("The node id", req.Name)
-	if r == nil || !n.answersJoins(r) || r.View().Bars(req.Origin.Device) {
+	if r != nil && r.View().Merged() && n.people.Linked.Has(d) {
+		return wire.JoinReply{Refused: wire.RefusedMerged}
+	}
+	if r == nil || !n.answersJoins(r) || r.View().RefusesToAdmit(req.Origin.Device) {
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
 	}
 	if req.Declined {

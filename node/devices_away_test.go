@@ -7,6 +7,9 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/roomview"
+	"tertulia/node/invite"
 	"tertulia/ordering"
 )
 
@@ -455,6 +458,26 @@ func TestDirectConversationReachesTheSecondDeviceInAShortMeeting(t *testing.T) {
 		time.Sleep(5 * time.Second)
 		if got := laptop.state(room).Last; got == nil || got.Text != "oi" {
 			t.Errorf("the laptop shows %+v", got)
+		}
+	})
+}
+
+func TestDeviceDropsNotesThatALinkedDeviceHasMergedBeforeItCouldJoin(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, _ := anaWithTwoComputers(t)
+		var link invite.Link
+		laptop.workAlone(func() {
+			notes := must(laptop.rooms.Find(t.Context(), must(laptop.OpenDirect(t.Context(), "", "", ""))(t).ID))(t)
+			link = must(invites.Of(notes).InviteLinkedDevice(t.Context(), desk.device(), "desk"))(t)
+			time.Sleep(meetingTime)
+			laptop.succeeds(notes.GiveUp(t.Context(), roomview.ReasonMerged))
+		})
+		switchOn(desk, laptop)
+		must(desk.JoinRoom(t.Context(), link.String()))(t)
+		time.Sleep(time.Minute)
+		if rooms := must(desk.Rooms(t.Context()))(t); len(rooms) != 1 {
+			t.Errorf("the desk has the rooms %+v", rooms)
 		}
 	})
 }

@@ -256,3 +256,46 @@ func TestLinkedDeviceFollowsAReturnThroughAMember(t *testing.T) {
 		})
 	}
 }
+
+func TestPersonWhoLeavesAndReturnsWhileALinkedDeviceIsOffIsListedOnce(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, _, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		room := desk.create("choir").ID // the laptop is admitted while it is off
+		bob.join(desk.invite(chat.InviteOptions{Room: room}))
+		time.Sleep(time.Minute)
+		desk.succeeds(desk.LeaveRoom(t.Context(), room))
+		time.Sleep(time.Minute)
+		desk.join(bob.invite(chat.InviteOptions{Room: room}))
+		time.Sleep(meetingTime)
+		for _, r := range []*rig{desk, bob} {
+			if people := chat.ByPerson(must(r.Members(t.Context(), room))(t)); len(people) != 2 {
+				t.Errorf("%s lists %+v", r.NodeID(), people)
+			}
+		}
+	})
+}
+
+func TestCreatorThatReturnsAfterDeletionIsNotToldToRecover(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		room := ana.inner().ID.String()
+		switchOn(ana, bob, cid)
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+		time.Sleep(time.Minute)
+		ana.succeeds(ana.DeleteRoom(t.Context(), room, false))
+		switchOff(bob, cid)
+		switchOn(bob)
+		ana.join(bob.invite(chat.InviteOptions{}))
+		for range 100 {
+			if waiting := ana.state(lobby).Waiting; waiting.Restored {
+				t.Fatalf("the room waits for %+v", waiting)
+			}
+			time.Sleep(100 * time.Millisecond)
+		}
+	})
+}

@@ -79,7 +79,7 @@ func (n *Node) membersChanged() {
 			}
 		}
 		if !v.Private() && !v.Kept { // topic subscriptions are visible to all peers
-			topics[r.ID] = present
+			topics[r.ID] = slices.DeleteFunc(slices.Clone(present), v.Bars)
 		}
 		for d := range n.directs.Addressees(r) {
 			ties[d] = max(ties[d], p2p.Calm)

@@ -26,7 +26,13 @@ func TestGuestOfARemovedMemberIsToldToAskForANewInvite(t *testing.T) {
 		guest.host.Net.Meet(admin.host.Net.Addrs())
 		sent := guest.say("does anybody hear me?")
 		guest.until("the guest is told", func() bool { return guest.state("lobby").Waiting.Reason == chat.WaitUnaccepted })
+		switchOff(admin, other, guest)
+		switchOn(guest)
+		if waiting := guest.state("lobby").Waiting; waiting.Reason != chat.WaitUnaccepted {
+			t.Errorf("after a restart, the room waits: %+v", waiting)
+		}
 
+		switchOn(admin, other)
 		guest.join(admin.invite(chat.InviteOptions{}))
 		for _, r := range []*rig{admin, other, guest} {
 			r.untilFinal(sent.ID)
@@ -94,5 +100,75 @@ func TestLastMemberIsToldThatTheRemovedVoterIsMissing(t *testing.T) {
 		creator.until("the voter is missed", func() bool { return creator.state("lobby").Waiting.Reason == chat.WaitReturn })
 		must(0, creator.RecoverRoom(t.Context(), "lobby"))(t)
 		creator.untilFinal(sent.ID)
+	})
+}
+
+func TestGuestOfARemovedMemberGetsNoNewMessagesWhicheverNewsArrivesFirst(t *testing.T) {
+	t.Parallel()
+	for name, needsApproval := range map[string]bool{"open": false, "with approval": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := allOff(t, "Ana", "Bob", "Dee")
+				ana, bob, dee := nodes[0], nodes[1], nodes[2]
+				var secret string
+				ana.workAlone(func() {
+					ana.expel(dee)
+					ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, needsApproval))
+					secret = ana.say("secret").ID
+				})
+				switchOn(dee)
+				guest := start(t, loopback(t, "guest"))
+				guest.join(dee.invite(chat.InviteOptions{}))
+				guest.stop()
+				switchOn(bob)
+				time.Sleep(meetingTime)
+				switchOff(bob, dee)
+				meetBriefly(ana, bob)
+
+				switchOn(bob, guest)
+				guest.until("the guest is told", func() bool { return guest.state(lobby).Waiting.Reason == chat.WaitUnaccepted })
+				time.Sleep(time.Minute)
+				if got := guest.history(); len(got) > 0 {
+					t.Fatalf("the guest reads %q", got[0].Text)
+				}
+				bob.wantWarningInView(chat.WarnUninvited)
+
+				must(guest.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t)
+				if needsApproval {
+					switchOn(ana)
+					ana.untilNewcomers(1)
+					ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "guest"))
+				}
+				guest.untilShown(secret)
+				guest.untilState(lobby, chat.Joined)
+				bob.untilShown(guest.say("thanks").ID)
+				if name, isWarned := bob.warned(chat.WarnUninvited); isWarned {
+					t.Errorf("%s is still said to need an invite", name)
+				}
+			})
+		})
+	}
+}
+
+func TestRemovedDeviceIgnoresTheWelcomeOfAnUnawareMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Dee")
+		ana, bob, dee := nodes[0], nodes[1], nodes[2]
+		ana.workAlone(func() {
+			ana.say("Dee lacks this, and so cannot pass her removal on")
+			ana.expel(dee)
+		})
+		meetBriefly(ana, dee)
+		switchOn(bob, dee)
+		must(dee.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t)
+		bob.say("unaware")
+		for range 60 {
+			time.Sleep(time.Second)
+			if room := dee.state(lobby); room.Waiting.Reason != chat.WaitCreator || room.Progress.Want > 0 {
+				t.Fatalf("the room waits for %+v, with the progress %+v", room.Waiting, room.Progress)
+			}
+		}
 	})
 }

@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/testing/testenv"
+	"tertulia/storage/files"
 )
 
 // fetchesOnRequest makes every file of the lobby wait until somebody asks for it, as a large file does.
@@ -41,6 +42,22 @@ func TestASenderIsWarnedUntilAMemberHasAllOfTheFile(t *testing.T) {
 		b.untilShown(id)
 		b.receives(id, data)
 		a.until("the warning ends", func() bool { return !a.warnsOfUpload("beach.bin") })
+	})
+}
+
+func TestFileOfADeletedMessageIsErasedWithoutAMajority(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := allOff(t, "Ana", "Bob", "Cid")[0] // the last member to stop has the vote
+		switchOn(ana)
+		id := ana.sends("oops.bin", randomBytes(100), "").ID
+		ana.until("the sender is warned", func() bool { return ana.warnsOfUpload("oops.bin") })
+		file := files.ID(must(ana.Node.history.Row(t.Context(), ana.inner(), id))(t).Line.File.ID)
+		must(ana.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindDeleted, ReplyTo: id}))(t)
+		if ana.warnsOfUpload("oops.bin") || ana.state(lobby).UndeliveredFiles > 0 {
+			t.Error("the file is said to wait")
+		}
+		ana.until("the file is erased without a majority", func() bool { return !ana.cache.Store.Has(file) })
 	})
 }
 

@@ -21,7 +21,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		chat.WarnNoNetwork, chat.WarnFirewall:
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
-		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal:
+		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -141,6 +141,10 @@ func trustWarning(w chat.Warning) (message, hint string) {
 			"The computer that made the removal lost its rights in the meantime, or another administrator disagreed.",
 			people)
 		hint = "If the removal should stand, an administrator must repeat it (tertulia members remove)."
+		return message, hint
+	case chat.WarnUninvited:
+		message = fmt.Sprintf("New messages no longer reach %s: the member who let them in had already been removed.", people)
+		hint = "Send them a new invite (tertulia invite), or have an administrator remove them (tertulia members remove)."
 		return message, hint
 	case chat.WarnLateRefusal:
 		message = fmt.Sprintf("You refused the request of %s, but had already accepted it on another computer, "+

@@ -53,6 +53,44 @@ func (g *Graph) AdmittedAfter(d ordering.DeviceKey, removal ordering.Ref) bool {
 	return at >= 0 && slices.ContainsFunc(admits, func(i int) bool { return m.list[i].past.has(at) })
 }
 
+// GuestsOfRemoved returns the members that only a removed device has admitted, after its removal by the wall clocks, and
+// the members that only those have admitted. The value is the removed device. A replica that had learned of the removal
+// first would not have accepted their Admit entries by itself.
+func (g *Graph) GuestsOfRemoved() map[ordering.DeviceKey]ordering.DeviceKey {
+	m := &g.members
+	if !slices.ContainsFunc(m.known(), func(member Member) bool { return member.Removed }) {
+		return nil
+	}
+	guests := make(map[ordering.DeviceKey]ordering.DeviceKey)
+	for before := -1; before != len(guests); {
+		before = len(guests)
+		for _, member := range m.known() {
+			admits, _ := m.admits(m.all, member.Device)
+			isValid := func(admit int) bool { return m.removedHost(admit, guests) == ordering.DeviceKey{} }
+			if len(admits) > 0 && !slices.ContainsFunc(admits, isValid) {
+				guests[member.Device] = m.removedHost(admits[0], guests)
+			}
+		}
+	}
+	return guests
+}
+
+// removedHost returns the device that wrote an Admit after an administrator had removed it, or that is the removed host of
+// the Admit's author in guests. It returns the zero key for any other Admit.
+func (m *membership) removedHost(admit int, guests map[ordering.DeviceKey]ordering.DeviceKey) ordering.DeviceKey {
+	f := &m.list[admit]
+	removals, isRemoved := m.removals(m.all, f.author)
+	precedes := func(i int) bool {
+		removal := &m.list[i]
+		isConcurrent := !removal.past.has(admit) && !f.past.has(i)
+		return isConcurrent && !removal.consented && removal.wallMS <= f.wallMS
+	}
+	if isRemoved && slices.ContainsFunc(removals, precedes) {
+		return f.author
+	}
+	return guests[f.author]
+}
+
 // surplusAdmits returns the Admits of the devices that came after their invite was used up, according to the clocks of the
 // admitting members.
 func (m *membership) surplusAdmits() map[int]bool {

@@ -253,6 +253,7 @@ const (
 	RefusedDeclined      = "declined"      // an administrator refused the joiner
 	RefusedFull          = "full"
 	RefusedNotMember     = "not-member" // the node that was asked is not a member
+	RefusedMerged        = "merged"     // a linked device has moved this private room's messages to another room
 )
 
 // JoinReply answers a JoinRequest. If Refused is set, only Admins, Away and Kept are sent with it.

@@ -106,7 +106,7 @@ func warnLastAdmin(env command.Env, room *chat.Room, asks bool) {
 	warning := fmt.Sprintf(
 		"You are the only administrator of %s. Without you, nobody can rename the room, "+
 			"remove members or close the votes that you leave open, and no more group decisions are possible. "+
-			"You will not be an administrator again if you rejoin.", room.Name)
+			"Only the computer that created the room is an administrator again if it rejoins.", room.Name)
 	if slices.Contains(room.Rules, chat.RuleAsk) {
 		warning += " Newcomers will no longer need approval: anybody with an invite can join."
 	}

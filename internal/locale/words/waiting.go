@@ -130,7 +130,7 @@ func joinPending(w chat.Waiting) string {
 		return "The members that answer have an older Tertulia." + joiningContinues + "one of them updates it."
 	case chat.WaitCreator:
 		return "Only an administrator can let you in again: " + List(w.Members) + "." +
-			joiningContinues + "one can be reached."
+			joiningContinues + "one who knows of your removal can be reached."
 	case chat.WaitApproval:
 		return approval(w) + joiningContinues + "one lets you in."
 	case chat.WaitMailbox:

@@ -184,8 +184,8 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.skipped = true
 		return false
 	}
-	if room.FirstUnread != s.read.late && s.isInsertedUnseen(ctx, room.FirstUnread) {
-		s.noteInserted(room.FirstUnread)
+	if room.FirstUnread != s.read.late {
+		s.checkInsertion(ctx, room.FirstUnread)
 	}
 	isJustInserted := room.FirstUnread != "" && room.FirstUnread == s.read.late && s.Now().Before(s.read.lateDue)
 	if s.read.skipped || isJustInserted && len(s.viewed()) > 0 {
@@ -257,19 +257,33 @@ func (s *Session) markRead(ctx context.Context) bool {
 	return true
 }
 
-// noteInserted keeps an older message that has just been inserted unread, until it has stayed on the screen for a while.
-func (s *Session) noteInserted(id string) {
+// checkInsertion keeps the first unread message id unread for a while, if it is an older message that may leave the screen again.
+func (s *Session) checkInsertion(ctx context.Context, id string) {
+	isUnseen, mayMove := s.isInsertedUnseen(ctx, id), s.mayMove(id)
+	if !isUnseen && !mayMove {
+		return
+	}
 	wait := minLateShown
-	if i := s.feed.index(id); i >= 0 {
-		m := &s.feed.Messages[i]
-		if m.State == chat.Tentative && s.Now().Sub(m.Time) >= crossingTime {
-			wait = minLateTentativeShown
-		}
+	if isUnseen && mayMove {
+		wait = minLateTentativeShown
 	}
 	s.read.skipped = true
 	s.read.late = id
 	s.read.lateDue = s.Now().Add(wait)
 	time.AfterFunc(wait, func() { s.ask(request{kind: reqRead}) })
+}
+
+// mayMove reports whether id is an old tentative message above one that arrived earlier. The final order usually has such
+// a message further down. It may have arrived just before the room was opened, as when the window starts.
+func (s *Session) mayMove(id string) bool {
+	i := s.feed.index(id)
+	if i < 0 {
+		return false
+	}
+	m := &s.feed.Messages[i]
+	arrivedEarlier := func(other chat.Message) bool { return other.Arrival < m.Arrival }
+	isOld := s.Now().Sub(m.Time) >= crossingTime
+	return m.State == chat.Tentative && isOld && slices.ContainsFunc(s.feed.Messages[i+1:], arrivedEarlier)
 }
 
 // seenMarker is the part of [chat.CarefulReading] that the readers of web pages implement too.

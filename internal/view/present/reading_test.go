@@ -108,6 +108,26 @@ func TestOlderTentativeMessageStaysUnreadUntilTheFinalOrderCanHaveMovedIt(t *tes
 	}
 }
 
+func TestOlderTentativeMessageIsNotReadTheMomentThatTheRoomOpens(t *testing.T) {
+	n := fakenode.New()
+	fakenode.TwoRooms(n)
+	older := insertOlder(n, "a", len(n.Messages["a"])-1)
+	s, _, clock := earLoop(n)
+	*clock = fakenode.Start.AddDate(0, 0, 7)
+	s.feed.room = ""
+	s.OpenFirst("a", Place{})
+	s.SetSeen(true)
+	s.Load(t.Context())
+	s.SetInView("a", []string{older.ID})
+	for _, wantRead := range []bool{false, true} {
+		s.publish(t.Context())
+		if isRead := s.read.reported.arrival >= older.Arrival; isRead != wantRead {
+			t.Errorf("read: %t, want %t", isRead, wantRead)
+		}
+		*clock = clock.Add(minLateShown)
+	}
+}
+
 func TestPageThatReportsNoRowsLeavesAnOlderMessageUnread(t *testing.T) {
 	n, s := watchEnd(t)
 	s.Now = func() time.Time { return fakenode.Start.AddDate(0, 0, 7) }

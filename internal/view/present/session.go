@@ -713,11 +713,20 @@ func (s *Session) deliver(snap *Snapshot) {
 }
 
 func (s *Session) report(ctx context.Context, err error) {
-	if err == nil || ctx.Err() != nil {
+	if err == nil || ctx.Err() != nil || s.isAboutGoneRoom(ctx, err) {
 		return
 	}
 	slog.Warn("window could not be brought up to date", "err", err)
 	s.Post(func() { s.OnFailure(err) })
+}
+
+// isAboutGoneRoom reports whether err is explained by the open room having just been left. The node reports that as a change.
+func (s *Session) isAboutGoneRoom(ctx context.Context, err error) bool {
+	if chat.CodeOf(err) != chat.CodeNotFound || s.feed.room == "" {
+		return false
+	}
+	_, err = s.node.Room(ctx, s.feed.room)
+	return chat.CodeOf(err) == chat.CodeNotFound
 }
 
 // ask queues a request without blocking. If the queue is full, the request is dropped; the message list asks

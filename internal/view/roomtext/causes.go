@@ -161,13 +161,15 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 var strayPhrases = map[chat.WarningKind]string{
 	chat.WarnStray:       phrase.StrayJoined,
 	chat.WarnReinstated:  phrase.Reinstated,
+	chat.WarnUninvited:   phrase.Uninvited,
 	chat.WarnLateRefusal: phrase.LateRefusal,
 }
 
 // withStrays adds a line to the banner if the room has somebody who should perhaps not be there, and the user can change that.
 func withStrays(lang locale.Language, banner string, warnings []chat.Warning, r *chat.Room) string {
 	for _, w := range warnings {
-		canAct := r.Admin || w.Kind == chat.WarnLateRefusal
+		mayInvite := w.Kind == chat.WarnUninvited && MayInvite(r)
+		canAct := r.Admin || mayInvite || w.Kind == chat.WarnLateRefusal
 		if text := strayPhrases[w.Kind]; text != "" && w.RoomID == r.ID && canAct {
 			banner += "\n" + lang.Tr(text, locale.Args{"Names": markup.VisibleLine(lang.Names(w.Members))})
 		}

@@ -50,7 +50,7 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 		switch d.Index {
 		case 0:
 			waits = true
-			if err := x.host.Store.Skip(ctx, of.Arrival); err != nil { // the message is already shown as deleted
+			if err := x.anticipate(ctx, &d, &of); err != nil {
 				return false, err
 			}
 		default:
@@ -74,6 +74,17 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 		defer x.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
 	}
 	return waits, x.Forget(ctx, texts)
+}
+
+// anticipate does what need not wait until a deletion is final, which can take months without a majority. The message is
+// already shown as deleted. An administrator's deletion may still be overruled, so it leaves the file alone.
+func (x *Eraser) anticipate(ctx context.Context, deletion, of *storage.Row) error {
+	if of.Line.File != nil && deletion.Kind == ordering.LineDeleted {
+		if err := x.cache.DropDeleted(ctx, of.Line.File); err != nil {
+			return err
+		}
+	}
+	return x.host.Store.Skip(ctx, of.Arrival)
 }
 
 // releasesIn returns a deletion's releases (signed permissions to erase an entry's body) and the key that

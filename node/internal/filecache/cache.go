@@ -13,6 +13,7 @@ import (
 	"context"
 	"encoding/base64"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -48,7 +49,7 @@ type Cache struct {
 	// Named reports whether a room refers to a file. The zero room ID matches any room. It is set only on a
 	// mailbox, which cannot read messages.
 	Named func(ordering.RoomID, files.ID) bool
-	// IsDeleted reports whether a message is shown as deleted. It must be set before Carry is called.
+	// IsDeleted reports whether a message is shown as deleted. It must be set before any room runs.
 	IsDeleted func(context.Context, *replica.Room, *storage.Row) bool
 
 	Deliveries  *Deliveries
@@ -73,7 +74,7 @@ type Cache struct {
 
 // New returns the cache of the files in a store.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Store) *Cache {
-	return &Cache{
+	c := &Cache{
 		host:        h,
 		people:      p,
 		rooms:       rooms,
@@ -87,6 +88,8 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Stor
 		authorSlots: make(map[ordering.DeviceKey]chan struct{}),
 		Deliveries:  newDeliveries(h, &p.Linked, rooms, s),
 	}
+	c.Deliveries.isDeleted = c.isDeleted
+	return c
 }
 
 // FileOf returns the user-facing description of a file, including its download state.
@@ -187,7 +190,9 @@ func (c *Cache) FetchWaiting(r *replica.Room) {
 			r.Log.Warn("could not look for files", "err", err)
 		}
 		for i := range rows {
-			c.fetchSmall(r, rows[i].ID.Origin.Device, rows[i].Line.File)
+			if row := &rows[i]; !c.isDeleted(ctx, r, row) {
+				c.fetchSmall(r, row.ID.Origin.Device, row.Line.File)
+			}
 		}
 	})
 }
@@ -231,6 +236,39 @@ func (c *Cache) Drop(ctx context.Context, list []files.ID) error {
 	if err != nil {
 		return err
 	}
+	return c.dropUnnamed(ctx, list, named)
+}
+
+// DropDeleted deletes the file of a message whose deletion is not final yet, unless another message needs that file.
+func (c *Cache) DropDeleted(ctx context.Context, f *ordering.File) error {
+	id := files.ID(f.ID)
+	if !c.Store.Has(id) && !c.Store.Begun(id) {
+		return nil
+	}
+	for _, r := range c.rooms.All() {
+		if isNeeded, err := c.needsFile(ctx, r, f.ID); isNeeded || err != nil {
+			return err
+		}
+	}
+	return c.dropUnnamed(ctx, []files.ID{id}, nil)
+}
+
+// needsFile reports whether a message of r that is not deleted has the file id. It may have disappeared here.
+func (c *Cache) needsFile(ctx context.Context, r *replica.Room, id ordering.Hash) (bool, error) {
+	for row, err := range c.host.Store.AllFiles(ctx, r.ID) {
+		if err != nil {
+			return false, err
+		}
+		if row.Line.File.ID == id && !c.isDeleted(ctx, r, &row) {
+			return true, nil
+		}
+	}
+	kept, err := c.host.Store.KeptFiles(ctx, r.ID)
+	return slices.ContainsFunc(kept, func(k storage.KeptFile) bool { return k.ID == id }), err
+}
+
+// dropUnnamed deletes the listed files, except those in named and those that this node stores as a mailbox.
+func (c *Cache) dropUnnamed(ctx context.Context, list []files.ID, named map[ordering.Hash]bool) (err error) {
 	var unnamed []files.ID
 	c.mu.Lock()
 	for _, id := range list {

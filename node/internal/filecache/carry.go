@@ -298,8 +298,7 @@ func (c *Cache) transfer(ctx context.Context, x *Fetch, f attachment, holder ord
 	return false, nil
 }
 
-// evictDeleted evicts the carried files whose messages are deleted, unless another message has the same file. Other
-// files are erased only once the deletion is final, which can take months in a room without a majority.
+// evictDeleted evicts the carried files whose messages are deleted, unless another message has the same file.
 func (c *Cache) evictDeleted(ctx context.Context) error {
 	for _, f := range c.carriedFiles() {
 		gone, err := c.isGone(ctx, f)

@@ -45,6 +45,8 @@ type Deliveries struct {
 	since   func() time.Time // when this data directory began to record holders
 	mailed  sync.Map         // by room and mailbox: the set of files that the mailbox has reported as complete
 
+	isDeleted func(context.Context, *replica.Room, *storage.Row) bool // see [Cache.IsDeleted]
+
 	arrivals atomic.Uint64 // see [Cache.Arrivals]
 	resumed  atomic.Bool   // sent has the files from before the last start
 
@@ -177,7 +179,11 @@ func (ds *Deliveries) undelivered(ctx context.Context, v *roomview.View) (list [
 // disappeared may stay for absent members, but its name must not be shown any more.
 func (ds *Deliveries) isOnOffer(ctx context.Context, room ordering.RoomID, f sentFile) bool {
 	row, err := ds.host.Store.Find(ctx, room, ordering.OriginTag(f.entry.Origin), f.entry.Seq)
-	return err == nil && row.Line.File != nil && ds.store.Has(f.id)
+	if err != nil || row.Line.File == nil || !ds.store.Has(f.id) {
+		return false
+	}
+	r := ds.rooms.Room(room)
+	return r != nil && !ds.isDeleted(ctx, r, &row)
 }
 
 // Recipients returns, for each of a room's tracked files that another person has, one device of such a person.

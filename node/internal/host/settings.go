@@ -36,6 +36,7 @@ const (
 	SettingHeldBy   = "held-by/"  // + room id: like SettingHeld, for each device: pairs of a device key and a vector
 
 	SettingAttestations = "attestations/" // + room id: the attestations that this node forwards
+	SettingRejection    = "rejection/"    // + room id: the member that does not accept this device's admission, and why
 	SettingAwaited      = "awaited/"      // + room id + "/" + device in hex: the disappearing messages whose files it waits for
 	SettingHolders      = "holders/"      // + file id: the keys of the devices that have confirmed a complete copy, concatenated
 	SettingHoldersSince = "holders_since" // when recording of file holders began, in Unix milliseconds

@@ -56,7 +56,7 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 		return r.Link(ordering.Invite{}, came.Secret), nil
 	}
 	link := r.Link(ordering.Invite{}, secret)
-	if v.Member[d] { // existing members are accepted with any secret
+	if v.Member[d] && !v.Bars(d) { // existing members are accepted with any secret
 		return link, nil
 	}
 	i := ordering.Invite{Key: secret.key(), Uses: 1, ExpiresMS: r.Host.Now().Add(chat.InviteLife).UnixMilli()}

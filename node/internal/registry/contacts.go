@@ -268,7 +268,7 @@ func (g *Registry) NameOfPartner(direct *roomview.View) string {
 	_, latest := direct.LatestNameOf(partner)
 	for _, r := range g.All() {
 		group := r.View()
-		if group.Private() || !group.Inside() {
+		if group.Private() || group.Kept || r.IsArchive() {
 			continue
 		}
 		if inGroup, at := group.LatestNameOf(partner); name == "" || at.After(latest) {

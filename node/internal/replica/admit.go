@@ -132,15 +132,16 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 	r.views.withdrawals.note(c)
 	g := r.core.Graph()
 	grantsToJoiner := func(grant KeyGrant) bool { return slices.Contains(grant.To, c.Device) }
+	isMember := isAdmitted(g, c.Device)
 	switch {
 	case r.broken:
 		answer <- wire.JoinReply{Refused: wire.RefusedNotMember}
-	case g.IsMember(c.Device) && r.Host.Mailbox && !slices.ContainsFunc(r.keys.Grants, grantsToJoiner):
+	case isMember && r.Host.Mailbox && !slices.ContainsFunc(r.keys.Grants, grantsToJoiner):
 		// This mailbox has no key grant for the device yet (M2).
 		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator}
-	case g.IsMember(c.Device) && c.ended == g.NewestAdmission(c.Device).Hash:
+	case isMember && c.ended == g.NewestAdmission(c.Device).Hash:
 		r.admitAgain(c, answer)
-	case g.IsMember(c.Device):
+	case isMember:
 		answer <- r.welcome()
 	case r.Directs.Expects(r, c.Device) && g.CheckInvite(c.Invite, r.self.Device, c.Device, 0) == dag.UnknownInvite:
 		r.outbox.Enqueue(PlainEntry(ordering.KindInvite, ordering.Invite{Key: c.Invite, Uses: 1}.Encode(), nil))

@@ -167,6 +167,9 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 			return true
 		case reply.Refused == wire.RefusedDeclined && withdraws:
 			return !j.endWithdrawal(ctx)
+		case reply.Refused == wire.RefusedMerged && j.People.Linked.Has(via):
+			j.calls.post(ctx, j.dropMerged) //nolint:errcheck // stopping
+			return false
 		case reply.Refused == wire.RefusedDeclined:
 			j.GiveUp(ctx, chat.WaitDeclined, nil)
 			return false
@@ -283,7 +286,32 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 	if isWelcome && v.IsMailbox(via) && j.followsRemovedDevice(l) {
 		reply = wire.JoinReply{Refused: wire.RefusedRevoked}
 	}
+	if isWelcome && j.lacksRemoval(ctx, reply.Heads) {
+		reply = wire.JoinReply{Refused: wire.RefusedNeedsCreator}
+	}
 	return reply, via, err
+}
+
+// lacksRemoval reports whether this device knows of its removal, and a member with the given entries does not. That member
+// welcomes the device without writing an Admit entry.
+func (j *joining) lacksRemoval(ctx context.Context, heads ordering.Vector) bool {
+	lacks, _ := ask(ctx, j.calls, func() bool { // false if the room is stopping
+		removal, isRemoved := j.state.knownRemoval()
+		return isRemoved && heads[removal.Origin] < removal.Seq
+	})
+	return lacks
+}
+
+// dropMerged hides a private room that a linked device has abandoned before this device could join it.
+func (j *joining) dropMerged() {
+	if !j.state.asking() {
+		return
+	}
+	j.state.meta.State = roomview.StateLeft
+	j.state.meta.Reason = ""
+	if err := j.saveMeta(); err != nil {
+		j.Log.Warn("could not store that a merged room is dropped", "err", err)
+	}
 }
 
 // followsRemovedDevice reports whether l comes from a linked device that was removed before any member accepted this one. A

@@ -134,7 +134,7 @@ func departureOf(g *dag.Graph, d ordering.DeviceKey) ordering.Hash {
 
 // isSettled reports whether the device has been admitted since it made the request.
 func (x *request) isSettled(g *dag.Graph) bool {
-	return g.IsMember(x.Device) || departureOf(g, x.Device) != x.departure
+	return isAdmitted(g, x.Device) || departureOf(g, x.Device) != x.departure
 }
 
 // cameTooLate reports whether x is a refusal of a device that had been admitted earlier, on another computer.

@@ -152,7 +152,6 @@ func (r *Room) buildComponents() {
 		readmitted: make(map[ordering.DeviceKey]uint64),
 		Vouched:    make(map[ordering.DeviceKey]voucher),
 		appointed:  make(map[ordering.DeviceKey]voucher),
-		rejections: make(map[ordering.DeviceKey]rejection),
 
 		shownRemoval: make(map[ordering.DeviceKey]uint64),
 	}

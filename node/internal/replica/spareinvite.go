@@ -83,7 +83,7 @@ func (j *joining) rejoinWithSpare() {
 	if l.Name == "" || j.state.meta.State != string(chat.Joined) {
 		return
 	}
-	isRejected := j.strangers.removedAdmitter() != ordering.DeviceKey{}
+	isRejected := j.strangers.removedAdmitter() != ordering.DeviceKey{} || j.View().Unaccepted()
 	isOut := isRejected || j.state.isRemoved() || j.spare.isNeeded
 	if !isOut && !j.spare.isByUser {
 		return

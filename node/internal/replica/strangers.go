@@ -49,7 +49,7 @@ type strangers struct {
 	appointed   map[ordering.DeviceKey]voucher // administrators whose appointment was pushed, but is not in the graph
 	removerName string                         // the name that the author of state.removal gave in it, or ""
 
-	rejections map[ordering.DeviceKey]rejection // by the member that does not accept this device (unaccepted.go)
+	rejection rejection // zero unless the members do not accept this device (unaccepted.go)
 }
 
 // introduce sends this device's Admit entries to the connected members that do not share the room with it,

@@ -1,23 +1,31 @@
 package replica
 
 import (
+	"context"
 	"slices"
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 )
 
 // A member can admit a newcomer and be removed before anybody else has learnt of the newcomer. The other members then
 // never accept the Admit (H6), because a removed device could otherwise go on admitting devices. A member answers such
 // a newcomer's introduction with the removal, so that the newcomer can tell its user to ask for a new invite.
 //
+// A member that learns of the newcomer first has accepted the Admit. It stops serving the newcomer once it learns of the
+// removal, and answers in the same way.
+//
 // The same happens if an administrator approves a newcomer while another one withdraws that administrator's rights.
 
 // rejection records that a member has answered this device's introduction with the removal or demotion of an admitter.
+// It is stored, because that member may be off for weeks.
 type rejection struct {
-	session  uint64             // the member's connection
+	member   ordering.DeviceKey
 	admitter ordering.DeviceKey // the removed or demoted device
+	cause    ordering.EntryID   // the removal or demotion
 }
 
 // reject pushes to a peer the removal or demotion of the author of an admission, if that is the reason why the admitted
@@ -27,6 +35,11 @@ func (s *strangers) reject(peer, admitted ordering.DeviceKey, admission voucher)
 		return
 	}
 	g := s.state.core.Graph()
+	if admitter, isUninvited := g.GuestsOfRemoved()[peer]; isUninvited && admitted == peer {
+		removal, _ := g.Removal(admitter)
+		s.pushRemoval(removal, peer)
+		return
+	}
 	if g.Keeps(admitted) || s.HasVoucher(admission.by) {
 		return
 	}
@@ -37,6 +50,15 @@ func (s *strangers) reject(peer, admitted ordering.DeviceKey, admission voucher)
 	if hasCause {
 		s.pushRemoval(cause, peer)
 	}
+}
+
+// isAdmitted reports whether d is a member that needs no new invite.
+func isAdmitted(g *dag.Graph, d ordering.DeviceKey) bool {
+	if !g.IsMember(d) {
+		return false
+	}
+	_, isUninvited := g.GuestsOfRemoved()[d]
+	return !isUninvited
 }
 
 // noteRejection records a rejection if the verified run v, which a member has pushed, removes or demotes one of the
@@ -58,26 +80,66 @@ func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) 
 	if !slices.ContainsFunc(admissions, isByAdmitter) {
 		return false
 	}
-	s.rejections[from] = rejection{session: s.Host.Connections.SessionOf(from), admitter: admitter}
 	_, isRejected := s.Host.Connections.Unaware(s.ID)[from]
+	if isRejected {
+		s.setRejection(rejection{member: from, admitter: admitter, cause: e.ID()})
+	}
 	return demotes && isRejected
 }
 
-// removedAdmitter returns the removed or demoted device because of which a connected member rejects this device, or the zero key.
-// A rejection ends with its connection, when the member shares the room after all, or when it has gone from the room itself.
-func (s *strangers) removedAdmitter() (admitter ordering.DeviceKey) {
-	if len(s.rejections) == 0 {
-		return admitter
+// removedAdmitter returns the removed or demoted device because of which the members reject this device, or the zero key.
+// A rejection ends when a member that knows of its cause has accepted this device after all, when the rejecting member has gone
+// from the room, or when this device asks to join again.
+func (s *strangers) removedAdmitter() ordering.DeviceKey {
+	r := s.rejection
+	if r == (rejection{}) {
+		return ordering.DeviceKey{}
 	}
-	unaware := s.Host.Connections.Unaware(s.ID)
 	g := s.state.core.Graph()
-	for member, r := range s.rejections {
-		hasGone := g.EverWent(member) && !g.IsMember(member)
-		if peer, ok := unaware[member]; ok && peer.Session == r.session && !hasGone {
-			admitter = r.admitter
-		} else {
-			delete(s.rejections, member)
+	hasGone := g.EverWent(r.member) && !g.IsMember(r.member)
+	_, shares := s.Host.Connections.Sharing(s.ID)[r.member]
+	admit := g.NewestAdmission(s.Host.Device).EntryID
+	hasAccepted := func(m dag.Member) bool {
+		isOther := m.Device != s.Host.Device && m.Device != r.admitter
+		return isOther && s.state.core.Holds(m.Device, r.cause) && s.state.core.Holds(m.Device, admit)
+	}
+	isAccepted := shares || slices.ContainsFunc(g.Members(), hasAccepted)
+	if isAccepted || hasGone || s.state.meta.State != string(chat.Joined) {
+		s.setRejection(rejection{})
+	}
+	return s.rejection.admitter
+}
+
+func (s *strangers) rejectionSetting() string { return host.SettingRejection + s.ID.String() }
+
+// setRejection stores r, which is zero if the members accept this device.
+func (s *strangers) setRejection(r rejection) {
+	if r == s.rejection {
+		return
+	}
+	s.rejection = r
+	var stored ordering.Encoder // stays nil for the zero value, which deletes the setting
+	if r != (rejection{}) {
+		stored.Raw(r.member[:])
+		stored.Raw(r.admitter[:])
+		stored.ID(r.cause)
+	}
+	if err := s.Host.Store.Put(context.WithoutCancel(s.state.ctx), s.rejectionSetting(), stored.B); err != nil {
+		s.Log.Warn("could not store whether the members accept this device", "err", err)
+	}
+}
+
+// loadRejection reads what setRejection stored.
+func (s *strangers) loadRejection(ctx context.Context) error {
+	stored, err := s.Host.Store.Get(ctx, s.rejectionSetting())
+	const keySize = len(ordering.DeviceKey{})
+	if len(stored) > 2*keySize {
+		cause := ordering.Decoder{B: stored[2*keySize:]}
+		s.rejection = rejection{
+			member:   ordering.DeviceKey(stored),
+			admitter: ordering.DeviceKey(stored[keySize:]),
+			cause:    cause.ID(),
 		}
 	}
-	return admitter
+	return err
 }

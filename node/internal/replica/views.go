@@ -91,7 +91,6 @@ func (vs *views) publish() {
 	v.Leaving = vs.leaving.isHidden()
 	v.Remover = vs.state.removedBy()
 	v.RemoverName = vs.strangers.removerName
-	v.RemovedAdmitter = vs.strangers.removedAdmitter()
 	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
 	v.Consented = vs.strangers.unlinked && !g.HoldsRef(vs.state.removal)
 	v.Guests = vs.guests(&v.Order)
@@ -101,6 +100,7 @@ func (vs *views) publish() {
 	} else {
 		vs.fillMembers(v)
 	}
+	v.RemovedAdmitter = cmp.Or(vs.strangers.removedAdmitter(), v.Uninvited[v.Origin.Device])
 	v.Pair.SaidLeft = vs.saidLeft
 	if sameMembers && v.SameTopology(old) {
 		v.Near, v.Quick = old.Near, old.Quick
@@ -282,6 +282,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Strays = g.Strays()
 	if len(v.Strays) > 0 {
 		v.LateStrays = g.LateStrays()
+		v.Uninvited = g.GuestsOfRemoved()
 	}
 	v.Reinstated = g.Reinstated()
 	v.Missed = vs.missedDevices(v)
@@ -321,6 +322,7 @@ func copyMembers(v, old *roomview.View) {
 	v.LateStrays = old.LateStrays
 	v.Reinstated = old.Reinstated
 	v.Missed = old.Missed
+	v.Uninvited = old.Uninvited
 	v.Overruled = old.Overruled
 	v.Rules = old.Rules
 	v.SignOuts = old.SignOuts
@@ -405,6 +407,9 @@ func (vs *views) fillSummary(v *roomview.View) {
 	}
 	if v.Room.State == chat.Joining {
 		v.Room.Progress = chat.Progress{Have: v.Entries, Want: v.Meta.Target.Count()}
+		if p := &v.Room.Progress; p.Want > 0 { // members go on writing during the download
+			p.Want = max(p.Want, p.Have)
+		}
 	}
 }
 

@@ -261,10 +261,10 @@ func (v *View) Writers(match func(ordering.DeviceKey, storage.Author) bool) map[
 	return found
 }
 
-// LatestNameOf returns the name of a member with a device of their own, and when that member last wrote an entry. Both are
-// zero for anybody else.
+// LatestNameOf returns the name of a present or former member with a device of their own, and when that member last wrote
+// an entry. Both are zero for anybody else.
 func (v *View) LatestNameOf(p ordering.PersonKey) (name string, wrote time.Time) {
-	for d := range v.Member {
+	for d := range v.Authors {
 		if v.Authors.IsOwnDevice(d, p) && !v.Wrote[d].Before(wrote) {
 			name, _ = v.Authors.NameOf(d, p)
 			wrote = v.Wrote[d]

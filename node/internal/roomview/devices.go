@@ -67,7 +67,26 @@ func (v *View) FirstDevices(isLinked func(ordering.DeviceKey) bool) map[ordering
 		}
 	}
 	v.groupRecipientDevices(firsts)
-	return firsts
+	return v.byEarliest(firsts)
+}
+
+// byEarliest returns firsts with each person's earliest member as the first device. A device that has named its owner comes
+// after a claimed one if it has left and returned.
+func (v *View) byEarliest(firsts map[ordering.DeviceKey]ordering.DeviceKey) map[ordering.DeviceKey]ordering.DeviceKey {
+	sorted := make(map[ordering.DeviceKey]ordering.DeviceKey, len(firsts))
+	earliest := make(map[ordering.DeviceKey]ordering.DeviceKey)
+	for _, m := range v.Members {
+		person, isLinked := firsts[m.Device]
+		if !isLinked {
+			person = m.Device
+		}
+		if first, met := earliest[person]; met {
+			sorted[m.Device] = first
+		} else {
+			earliest[person] = m.Device
+		}
+	}
+	return sorted
 }
 
 // groupRecipientDevices adds to firsts the devices that have taken an unanswered request for a direct conversation. They

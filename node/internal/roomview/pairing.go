@@ -64,12 +64,18 @@ func (v *View) Ours(d ordering.DeviceKey) bool {
 	return d == v.Origin.Device || v.Pair.Linked(d) || v.Authors.IsOwnDevice(d, v.Pair.Own)
 }
 
-// Bars reports whether d is denied access. That is so if the other person of this private room is blocked, if d's owner
-// was removed from this room, or if another room shows that d's owner has removed d.
+// Bars reports whether d is denied access, even if it is a member.
 func (v *View) Bars(d ordering.DeviceKey) bool {
 	if v == nil {
 		return false
 	}
+	_, needsInvite := v.Uninvited[d]
+	return needsInvite || v.RefusesToAdmit(d)
+}
+
+// RefusesToAdmit reports whether d is denied access, even with an invite. That is so if the other person of this private room
+// is blocked, if d's owner was removed from this room, or if another room shows that d's owner has removed d.
+func (v *View) RefusesToAdmit(d ordering.DeviceKey) bool {
 	isBlocked := v.Pair.Blocked && !v.Ours(d)
 	_, isMissed := v.Missed[d]
 	return isBlocked || isMissed || v.isUnlinkedElsewhere(d)

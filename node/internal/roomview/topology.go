@@ -107,7 +107,8 @@ func (v *View) SamePeerConfig(old *View) bool {
 	samePeers := slices.Equal(v.Members, old.Members) &&
 		reflect.DeepEqual(v.Mailboxes, old.Mailboxes) &&
 		maps.Equal(v.Guests, old.Guests)
-	return samePeers && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
+	sameBars := maps.Equal(v.Missed, old.Missed) && maps.Equal(v.Uninvited, old.Uninvited)
+	return samePeers && sameBars && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
 }
 
 // OnlineViaPeers returns the members of a large room that peers report as online but that are not connected to this

@@ -93,6 +93,9 @@ type View struct {
 	// Missed has the devices that are still members, although an administrator who did not know them has removed their
 	// owner. The value is that administrator's device.
 	Missed map[ordering.DeviceKey]ordering.DeviceKey
+	// Uninvited has the members that came in through a device after that device's removal, and need a new invite. The
+	// value is the removed device.
+	Uninvited map[ordering.DeviceKey]ordering.DeviceKey
 	// Renames lists the changes of the room's name that compete, in no particular order.
 	Renames []ordering.EntryID
 
@@ -103,7 +106,7 @@ type View struct {
 
 	RemoverName string // the name in a removal that is not in the graph, for a Remover without a title
 
-	// RemovedAdmitter is the removed device through which this one came in, while a member rejects it for that reason.
+	// RemovedAdmitter is the removed device through which this one came in, while the members reject it for that reason.
 	RemovedAdmitter ordering.DeviceKey
 
 	PhoneReaders []chat.Reader // readers shown to phone users, including this node's person
@@ -210,7 +213,7 @@ func (v *View) Waiting() chat.Waiting {
 		return chat.Waiting{Reason: chat.WaitUnaccepted, Members: []string{v.TitleOf(v.RemovedAdmitter)}}
 	case v.Order.Split:
 		return chat.Waiting{Reason: chat.WaitSplit, Members: v.TitlesOf(v.Order.OtherSide)}
-	case len(v.oldVoters()) > 0:
+	case len(v.oldVoters()) > 0 && len(v.PossibleVoters()) == 0:
 		return v.waitingForOld(v.oldVoters())
 	case others <= 0:
 		return v.waitingAlone()

@@ -19,14 +19,18 @@ const (
 )
 
 // conflictWarnings returns the warnings about people who are in a room because decisions on different computers have
-// contradicted each other.
+// contradicted each other. A former member gets none, because it can do nothing about them.
 func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all []chat.Warning) {
+	if !v.Self {
+		return nil
+	}
 	add := func(kind chat.WarningKind, names ...string) {
 		if len(names) > 0 {
 			all = append(all, chat.Warning{Kind: kind, Members: names, Room: v.Meta.Name, RoomID: v.Room.ID})
 		}
 	}
 	add(chat.WarnStray, v.TitlesOf(rp.strays(ctx, v))...)
+	add(chat.WarnUninvited, uninvited(v)...)
 	add(chat.WarnReinstated, rp.reinstated(v)...)
 	if rp.hasLateRefusal(v) {
 		add(chat.WarnLateRefusal, v.Room.With.Called())
@@ -44,11 +48,26 @@ func (rp *Reporter) strays(ctx context.Context, v *roomview.View) (strays []orde
 		isOwn := d == v.Origin.Device || rp.people.Linked.Has(d)
 		isOfMember := !slices.Contains(v.Unwanted, d) && slices.ContainsFunc(v.DevicesWith(d), isUndoubted)
 		isTrusted := isOwn || isOfMember || slices.ContainsFunc(v.Authors[d], isVerified)
-		if !isTrusted && !slices.Contains(strays, ordering.Origin{Device: d}) {
+		_, isUninvited := v.Uninvited[d]
+		if !isTrusted && !isUninvited && !slices.Contains(strays, ordering.Origin{Device: d}) {
 			strays = append(strays, ordering.Origin{Device: d})
 		}
 	}
 	return strays
+}
+
+// uninvited returns the members that need a new invite, sorted. It returns none if this device is among them.
+func uninvited(v *roomview.View) []string {
+	if v.Unaccepted() {
+		return nil
+	}
+	var origins []ordering.Origin
+	for d := range v.Uninvited {
+		if !v.RefusesToAdmit(d) {
+			origins = append(origins, ordering.Origin{Device: d})
+		}
+	}
+	return v.TitlesOf(origins)
 }
 
 // hasLateRefusal reports whether the user has recently refused a direct conversation that goes on, because a linked device
@@ -65,7 +84,7 @@ func (rp *Reporter) hasLateRefusal(v *roomview.View) bool {
 func (rp *Reporter) reinstated(v *roomview.View) (names []string) {
 	for d, wallMS := range v.Reinstated {
 		isOwn := v.FirstOf(d) == v.FirstOf(v.Origin.Device)
-		if v.Self && !isOwn && rp.host.Since(time.UnixMilli(wallMS)) < reinstatedTTL {
+		if !isOwn && rp.host.Since(time.UnixMilli(wallMS)) < reinstatedTTL {
 			names = append(names, v.TitleOf(v.FirstOf(d)))
 		}
 	}
