@@ -137,8 +137,8 @@ const (
 	// WarnReinstated means that Members are in the room again, because their removal was overruled. It is reported for
 	// 30 days.
 	WarnReinstated WarningKind = "reinstated"
-	// WarnUninvited means that Members get no messages until they join with a new invite, because the member who let them
-	// in had been removed before.
+	// WarnUninvited means that Members get no messages until they join with a new invite, because they joined through
+	// a member who had already been removed.
 	WarnUninvited WarningKind = "uninvited"
 	// WarnLateRefusal means that the direct conversation with Members goes on although the user has refused its request,
 	// because the user had accepted it on another device. It is reported for a week.

@@ -151,6 +151,35 @@ func TestGuestOfARemovedMemberGetsNoNewMessagesWhicheverNewsArrivesFirst(t *test
 	}
 }
 
+func TestGuestWithTheInviteOfARemovedMemberGetsNoNewMessages(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Dee")
+		ana, bob, dee := nodes[0], nodes[1], nodes[2]
+		switchOn(bob, dee)
+		time.Sleep(meetingTime)
+		link := dee.invite(chat.InviteOptions{})
+		time.Sleep(meetingTime)
+		switchOff(bob, dee)
+		ana.workAlone(func() {
+			ana.expel(dee)
+			ana.say("secret")
+		})
+		switchOn(bob)
+		guest := start(t, loopback(t, "guest"))
+		guest.join(link)
+		switchOff(bob, guest)
+		meetBriefly(ana, bob)
+
+		switchOn(bob, guest)
+		guest.until("the guest is told", func() bool { return guest.state(lobby).Waiting.Reason == chat.WaitUnaccepted })
+		time.Sleep(time.Minute)
+		if got := guest.history(); len(got) > 0 {
+			t.Errorf("the guest reads %q", got[0].Text)
+		}
+	})
+}
+
 func TestRemovedDeviceIgnoresTheWelcomeOfAnUnawareMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

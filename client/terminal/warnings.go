@@ -143,7 +143,7 @@ func trustWarning(w chat.Warning) (message, hint string) {
 		hint = "If the removal should stand, an administrator must repeat it (tertulia members remove)."
 		return message, hint
 	case chat.WarnUninvited:
-		message = fmt.Sprintf("New messages no longer reach %s: the member who let them in had already been removed.", people)
+		message = fmt.Sprintf("New messages no longer reach %s: they joined through a member who had already been removed.", people)
 		hint = "Send them a new invite (tertulia invite), or have an administrator remove them (tertulia members remove)."
 		return message, hint
 	case chat.WarnLateRefusal:

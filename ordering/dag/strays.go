@@ -53,9 +53,9 @@ func (g *Graph) AdmittedAfter(d ordering.DeviceKey, removal ordering.Ref) bool {
 	return at >= 0 && slices.ContainsFunc(admits, func(i int) bool { return m.list[i].past.has(at) })
 }
 
-// GuestsOfRemoved returns the members that only a removed device has admitted, after its removal by the wall clocks, and
-// the members that only those have admitted. The value is the removed device. A replica that had learned of the removal
-// first would not have accepted their Admit entries by itself.
+// GuestsOfRemoved returns the members that came in only through a removed device, after its removal by the wall clocks, and
+// the members that came in only through those. The value is the removed device. A member that knew of the removal would
+// have refused them.
 func (g *Graph) GuestsOfRemoved() map[ordering.DeviceKey]ordering.DeviceKey {
 	m := &g.members
 	if !slices.ContainsFunc(m.known(), func(member Member) bool { return member.Removed }) {
@@ -75,20 +75,45 @@ func (g *Graph) GuestsOfRemoved() map[ordering.DeviceKey]ordering.DeviceKey {
 	return guests
 }
 
-// removedHost returns the device that wrote an Admit after an administrator had removed it, or that is the removed host of
-// the Admit's author in guests. It returns the zero key for any other Admit.
-func (m *membership) removedHost(admit int, guests map[ordering.DeviceKey]ordering.DeviceKey) ordering.DeviceKey {
+// removedHost returns a host of an Admit that an administrator had removed before, or else the value of a host in guests. It
+// returns the zero key for any other Admit.
+func (m *membership) removedHost(admit int, guests map[ordering.DeviceKey]ordering.DeviceKey) (removed ordering.DeviceKey) {
 	f := &m.list[admit]
-	removals, isRemoved := m.removals(m.all, f.author)
 	precedes := func(i int) bool {
 		removal := &m.list[i]
 		isConcurrent := !removal.past.has(admit) && !f.past.has(i)
 		return isConcurrent && !removal.consented && removal.wallMS <= f.wallMS
 	}
-	if isRemoved && slices.ContainsFunc(removals, precedes) {
-		return f.author
+	for _, host := range m.hostsOf(f) {
+		if removals, isRemoved := m.removals(m.all, host); isRemoved && slices.ContainsFunc(removals, precedes) {
+			return host
+		}
+		removed = cmp.Or(removed, guests[host])
 	}
-	return guests[f.author]
+	return removed
+}
+
+// hostsOf returns the author of an Admit, and the device that made its invite.
+func (m *membership) hostsOf(admit *fact) []ordering.DeviceKey {
+	hosts := []ordering.DeviceKey{admit.author}
+	if admit.kind != ordering.KindAdmit {
+		return hosts
+	}
+	if made := m.find(admit.past, admit.invite.Key); made >= 0 {
+		hosts = append(hosts, m.list[made].author)
+	}
+	return hosts
+}
+
+// CameThrough reports whether host wrote one of the given Admit entries, or made its invite.
+func (g *Graph) CameThrough(host ordering.DeviceKey, admits []ordering.Ref) bool {
+	m := &g.members
+	for _, f := range m.where(m.all, admitting) {
+		if slices.Contains(admits, f.ref()) && slices.Contains(m.hostsOf(f), host) {
+			return true
+		}
+	}
+	return false
 }
 
 // surplusAdmits returns the Admits of the devices that came after their invite was used up, according to the clocks of the

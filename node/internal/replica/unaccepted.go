@@ -16,7 +16,7 @@ import (
 // a newcomer's introduction with the removal, so that the newcomer can tell its user to ask for a new invite.
 //
 // A member that learns of the newcomer first has accepted the Admit. It stops serving the newcomer once it learns of the
-// removal, and answers in the same way.
+// removal, and answers in the same way. So does a member that has admitted a newcomer by the removed member's invite.
 //
 // The same happens if an administrator approves a newcomer while another one withdraws that administrator's rights.
 
@@ -75,9 +75,8 @@ func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) 
 	if !revokes || !s.mayRemove(e) {
 		return false
 	}
-	admissions := s.state.core.Graph().Admissions(s.Host.Device, maxIntroduction)
-	isByAdmitter := func(admit ordering.Ref) bool { return admit.Origin.Device == admitter }
-	if !slices.ContainsFunc(admissions, isByAdmitter) {
+	g := s.state.core.Graph()
+	if !g.CameThrough(admitter, g.Admissions(s.Host.Device, maxIntroduction)) {
 		return false
 	}
 	_, isRejected := s.Host.Connections.Unaware(s.ID)[from]
