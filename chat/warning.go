@@ -137,6 +137,9 @@ const (
 	// WarnReinstated means that Members are in the room again, because their removal was overruled. It is reported for
 	// 30 days.
 	WarnReinstated WarningKind = "reinstated"
+	// WarnRemovedAgain means that Members had returned after a removal, and are out again because of another removal that
+	// was made before their return. It is reported for 30 days.
+	WarnRemovedAgain WarningKind = "removed-again"
 	// WarnUninvited means that Members get no messages until they join with a new invite, because they joined through
 	// a member who had already been removed.
 	WarnUninvited WarningKind = "uninvited"
@@ -188,6 +191,7 @@ var WarningKinds = []WarningKind{
 	WarnUndelivered,
 	WarnEditUndelivered,
 	WarnReinstated,
+	WarnRemovedAgain,
 	WarnUninvited,
 	WarnLateRefusal,
 }

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -478,6 +479,53 @@ func TestDeviceDropsNotesThatALinkedDeviceHasMergedBeforeItCouldJoin(t *testing.
 		time.Sleep(time.Minute)
 		if rooms := must(desk.Rooms(t.Context()))(t); len(rooms) != 1 {
 			t.Errorf("the desk has the rooms %+v", rooms)
+		}
+	})
+}
+
+func TestPromotionThatLosesToALaterDemotionOnTheOtherDeviceIsMarked(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		desk.workAlone(func() { desk.succeeds(desk.PromoteMember(t.Context(), lobby, bob.NodeID())) })
+		laptop.workAlone(func() {
+			laptop.succeeds(laptop.PromoteMember(t.Context(), lobby, bob.NodeID()))
+			laptop.succeeds(laptop.DemoteMember(t.Context(), lobby, bob.NodeID()))
+		})
+		meetBriefly(laptop, bob)
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		isFromDesk := func(m chat.Message) bool { return m.Kind == chat.KindPromoted && m.Origin == desk.NodeID() }
+		promotions := slices.DeleteFunc(bob.lines(), func(m chat.Message) bool { return !isFromDesk(m) })
+		if len(promotions) != 1 || !promotions[0].Change.Overruled || bob.state(lobby).Admin {
+			t.Errorf("Bob is an administrator: %t; the promotions are %+v", bob.state(lobby).Admin, promotions)
+		}
+	})
+}
+
+func TestAdminIsWarnedIfAnOlderRemovalUndoesAReturn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		desk.workAlone(func() { desk.expel(bob) })
+		switchOn(laptop, bob)
+		time.Sleep(meetingTime)
+		laptop.expel(bob, bob)
+		bob.join(laptop.invite(chat.InviteOptions{}))
+		if _, isWarned := laptop.warned(chat.WarnRemovedAgain); isWarned {
+			t.Error("a plain return causes a warning")
+		}
+		bob.stop()
+		switchOn(desk)
+		time.Sleep(meetingTime)
+		desk.wantWarningInView(chat.WarnRemovedAgain)
+		laptop.wantWarningInView(chat.WarnRemovedAgain)
+
+		switchOn(bob)
+		time.Sleep(meetingTime)
+		bob.join(desk.invite(chat.InviteOptions{}))
+		if _, isWarned := desk.warned(chat.WarnRemovedAgain); isWarned {
+			t.Error("the warning outlasts a new invite")
 		}
 	})
 }

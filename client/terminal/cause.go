@@ -15,6 +15,7 @@ var warningsWithoutDelay = []chat.WarningKind{
 	chat.WarnEditUndelivered,
 	chat.WarnStray,
 	chat.WarnReinstated,
+	chat.WarnRemovedAgain,
 	chat.WarnUninvited,
 	chat.WarnLateRefusal,
 	chat.WarnGuestOutOfReach,

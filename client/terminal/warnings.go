@@ -21,7 +21,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		chat.WarnNoNetwork, chat.WarnFirewall:
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
-		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited:
+		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -141,6 +141,11 @@ func trustWarning(w chat.Warning) (message, hint string) {
 			"The computer that made the removal lost its rights in the meantime, or another administrator disagreed.",
 			people)
 		hint = "If the removal should stand, an administrator must repeat it (tertulia members remove)."
+		return message, hint
+	case chat.WarnRemovedAgain:
+		message = fmt.Sprintf("The return of %s no longer counts, because an earlier removal has arrived from another computer.",
+			people)
+		hint = "If they should stay, an administrator must send them a new invite (tertulia invite)."
 		return message, hint
 	case chat.WarnUninvited:
 		message = fmt.Sprintf("New messages no longer reach %s: they joined through a member who had already been removed.", people)

@@ -210,6 +210,21 @@ func (g *Graph) Overruled() (list []ordering.EntryID) {
 	return list
 }
 
+// LostAppointments returns the appointments that have lost to a concurrent withdrawal or removal of the appointee.
+func (g *Graph) LostAppointments() (list []ordering.EntryID) {
+	m := &g.members
+	for i, appointment := range m.where(m.all, func(f *fact) bool { return f.action == ordering.Appoint }) {
+		for j, f := range m.of(m.all, appointment.device) {
+			isConcurrent := !appointment.past.has(j) && !f.past.has(i)
+			if f.revokesRightsOf(appointment.device) && isConcurrent && m.inEffect(m.all, j) {
+				list = append(list, appointment.at.EntryID)
+				break
+			}
+		}
+	}
+	return list
+}
+
 // Reinstated returns the members whose removal was overruled. For each, it has the latest wall clock of that removal
 // and of the changes to its author's rights.
 func (g *Graph) Reinstated() map[ordering.DeviceKey]int64 {
@@ -226,6 +241,27 @@ func (g *Graph) Reinstated() map[ordering.DeviceKey]int64 {
 		reinstated[removal.device] = at
 	}
 	return reinstated
+}
+
+// RemovedAgain returns the devices that had been admitted again, and are out because of an earlier removal that their
+// admitter did not know. For each, it has the wall clock of that admission.
+func (g *Graph) RemovedAgain() map[ordering.DeviceKey]int64 {
+	m := &g.members
+	removed := make(map[ordering.DeviceKey]int64)
+	for _, member := range m.known() {
+		if !member.Removed || member.Unlinked {
+			continue
+		}
+		removals, _ := m.removals(m.all, member.Device)
+		for i, admit := range m.of(m.all, member.Device) {
+			isLaterChange := func(r int) bool { return m.list[r].past.has(i) || m.list[r].wallMS >= admit.wallMS }
+			isReturn := admitting(admit) && m.inEffect(m.all, i) && slices.ContainsFunc(removals, admit.past.has)
+			if isReturn && !slices.ContainsFunc(removals, isLaterChange) {
+				removed[member.Device] = admit.wallMS
+			}
+		}
+	}
+	return removed
 }
 
 // Revocation returns the entry that ended the rights of an administrator concurrently with its Admit, and so left that Admit

@@ -737,6 +737,7 @@ const (
 	OldVoter        = "The computer of {{.Names}} was restored or moved, so new messages stay unconfirmed. Whoever began the conversation can repair that in its info, on the computer where they began it."
 	OldVoterHere    = "This computer was restored or moved, so new messages stay unconfirmed. Whoever began the conversation can repair that in its info, on the computer where they began it."
 	NoApproval      = "This group has no admin any more, so new members need no approval. Whoever has an invite can join."
+	RemovedAgain    = "The return of {{.Names}} no longer counts, because an earlier removal has arrived from another computer. If they should stay, send them a new invite."
 	Uninvited       = "New messages no longer reach {{.Names}}: they joined through a member who had already been removed. Send them a new invite, or have an admin remove them."
 	Reinstated      = "The removal of {{.Names}} no longer counts, so they get all messages again. The computer that made the removal lost its rights in the meantime, or another admin disagreed. You can repeat the removal under Conversation info."
 	LateRefusal     = "You refused the request of {{.Names}}, but had already accepted it on another computer. The conversation goes on until you leave it."

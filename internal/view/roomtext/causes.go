@@ -159,10 +159,11 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 }
 
 var strayPhrases = map[chat.WarningKind]string{
-	chat.WarnStray:       phrase.StrayJoined,
-	chat.WarnReinstated:  phrase.Reinstated,
-	chat.WarnUninvited:   phrase.Uninvited,
-	chat.WarnLateRefusal: phrase.LateRefusal,
+	chat.WarnStray:        phrase.StrayJoined,
+	chat.WarnReinstated:   phrase.Reinstated,
+	chat.WarnRemovedAgain: phrase.RemovedAgain,
+	chat.WarnUninvited:    phrase.Uninvited,
+	chat.WarnLateRefusal:  phrase.LateRefusal,
 }
 
 // withStrays adds a line to the banner if the room has somebody who should perhaps not be there, and the user can change that.

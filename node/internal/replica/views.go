@@ -285,6 +285,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 		v.Uninvited = g.GuestsOfRemoved()
 	}
 	v.Reinstated = g.Reinstated()
+	v.RemovedAgain = g.RemovedAgain()
 	v.Missed = vs.missedDevices(v)
 	v.Rules = entrytext.RulesOf(g)
 	if vs.lines.phoneDecisions.isShared {
@@ -296,7 +297,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Timers = timers
 	v.AskLapsed = g.RuleLapsed(ordering.Ask)
 	v.Profile = vs.lines.profile()
-	v.Overruled = slices.Concat(g.Overruled(), vs.lines.description.void, vs.lines.picture.void)
+	v.Overruled = slices.Concat(g.Overruled(), g.LostAppointments(), vs.lines.description.void, vs.lines.picture.void)
 	vs.presence.Schedule(vs.Host.Now()) // send the known receipts to new members
 }
 
@@ -321,6 +322,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Strays = old.Strays
 	v.LateStrays = old.LateStrays
 	v.Reinstated = old.Reinstated
+	v.RemovedAgain = old.RemovedAgain
 	v.Missed = old.Missed
 	v.Uninvited = old.Uninvited
 	v.Overruled = old.Overruled

@@ -93,6 +93,8 @@ type View struct {
 	// Missed has the devices that are still members, although an administrator who did not know them has removed their
 	// owner. The value is that administrator's device.
 	Missed map[ordering.DeviceKey]ordering.DeviceKey
+	// RemovedAgain is the result of dag.Graph.RemovedAgain.
+	RemovedAgain map[ordering.DeviceKey]int64
 	// Uninvited has the members that came in through a device after that device's removal, and need a new invite. The
 	// value is the removed device.
 	Uninvited map[ordering.DeviceKey]ordering.DeviceKey

@@ -14,11 +14,11 @@ import (
 
 // How long the warnings about overruled decisions are shown.
 const (
-	reinstatedTTL  = 30 * 24 * time.Hour
+	conflictTTL    = 30 * 24 * time.Hour
 	lateRefusalTTL = 7 * 24 * time.Hour
 )
 
-// conflictWarnings returns the warnings about people who are in a room because decisions on different computers have
+// conflictWarnings returns the warnings about people who are in a room, or out of it, because decisions on different computers have
 // contradicted each other. A former member gets none, because it can do nothing about them.
 func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all []chat.Warning) {
 	if !v.Self {
@@ -31,7 +31,8 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 	}
 	add(chat.WarnStray, v.TitlesOf(rp.strays(ctx, v))...)
 	add(chat.WarnUninvited, uninvited(v)...)
-	add(chat.WarnReinstated, rp.reinstated(v)...)
+	add(chat.WarnReinstated, rp.recent(v, v.Reinstated)...)
+	add(chat.WarnRemovedAgain, rp.recent(v, v.RemovedAgain)...)
 	if rp.hasLateRefusal(v) {
 		add(chat.WarnLateRefusal, v.Room.With.Called())
 	}
@@ -80,11 +81,11 @@ func (rp *Reporter) hasLateRefusal(v *roomview.View) bool {
 	return fact.Value != "" && rp.host.Since(time.UnixMilli(fact.At)) < lateRefusalTTL
 }
 
-// reinstated returns the other people whose removal was overruled recently, sorted.
-func (rp *Reporter) reinstated(v *roomview.View) (names []string) {
-	for d, wallMS := range v.Reinstated {
+// recent returns the other people among the devices whose conflict has a recent wall clock, sorted.
+func (rp *Reporter) recent(v *roomview.View, conflicts map[ordering.DeviceKey]int64) (names []string) {
+	for d, wallMS := range conflicts {
 		isOwn := v.FirstOf(d) == v.FirstOf(v.Origin.Device)
-		if !isOwn && rp.host.Since(time.UnixMilli(wallMS)) < reinstatedTTL {
+		if !isOwn && rp.host.Since(time.UnixMilli(wallMS)) < conflictTTL {
 			names = append(names, v.TitleOf(v.FirstOf(d)))
 		}
 	}

@@ -113,7 +113,9 @@ func (o Offsets) afterJump(date, expected int64, isWrong bool) Offsets {
 		case o.Pinned:
 			return certain(expected - date)
 		default:
-			return certain(offset)
+			next := certain(offset)
+			next.Previous = min(offset, o.Offset) // a date that went back as the peers said may share their error
+			return next
 		}
 	}
 	// The date may have been wrong before it went back. If the peers said that it was slow, their offset still applies.
