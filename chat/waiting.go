@@ -56,7 +56,7 @@ const WaitArchive WaitReason = "archive"
 // The reasons in a room that is Joining.
 const (
 	WaitAdmission WaitReason = "admission" // a member was asked to admit this device
-	WaitInviters  WaitReason = "inviters"  // none of the members in the invite can be reached
+	WaitInviters  WaitReason = "inviters"  // none of the members in the invite can be reached; Members has the inviter if it is a linked device
 	WaitMember    WaitReason = "member"    // the nodes that answer are not members any more
 	WaitInvite    WaitReason = "invite"    // the members that answer lack the invite, or a request from before it expired
 	WaitOlder     WaitReason = "older"     // the members that answer run an older version; see WaitNewer

@@ -529,3 +529,28 @@ func TestAdminIsWarnedIfAnOlderRemovalUndoesAReturn(t *testing.T) {
 		}
 	})
 }
+
+func TestLinkedDeviceThatLacksTheGroupRaisesNoAlarmAboutARequest(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		rule(chat.RuleAsk, true, ana, bob)
+		room, _ := bob.writeTo("Ana", "oi")
+		ana.untilDirect(room, chat.WaitRequest, "oi")
+		ana.stop()
+		laptop := start(t, loopback(t, "laptop"))
+		laptop.succeeds(laptop.LinkDevice(t.Context(), must(bob.LinkCode(t.Context(), ""))(t)))
+		laptop.untilDirect(room, chat.WaitConsent, "oi")
+		time.Sleep(meetingTime)
+		switchOff(bob, laptop)
+
+		switchOn(laptop)
+		time.Sleep(time.Minute)
+		if request := laptop.state(room); len(request.Outsiders) > 0 || request.Waiting.Removed {
+			t.Errorf("the request has the outsiders %q, and waits for %+v", request.Outsiders, request.Waiting)
+		}
+		if waiting := laptop.state(lobby).Waiting; !slices.Equal(waiting.Members, []string{bob.NodeID()}) {
+			t.Errorf("the group waits for %+v", waiting)
+		}
+	})
+}

@@ -102,6 +102,8 @@ type ReplicaStatus struct {
 	// it can prove to others.
 	Carries  bool
 	Attested uint64
+	// Former is set if the sender knows that it has left or was removed (B13). It is sent only together with Carries.
+	Former bool
 }
 
 // Seen is a replica's last known progress, as persisted by one of its peers.
@@ -253,6 +255,9 @@ func EncodeSignal(s Signal) []byte {
 		e.Flag(s.Bundles)
 		if s.Carries {
 			e.U64(s.Attested)
+		}
+		if s.Carries && s.Former {
+			e.Flag(true)
 		}
 	case *Ack:
 		e.Raw(s.Instance[:])
@@ -435,6 +440,7 @@ func (d *Decoder) replicaStatus() *ReplicaStatus {
 	m.Carries = len(d.B) >= 8
 	if m.Carries {
 		m.Attested = d.U64()
+		m.Former = len(d.B) > 0 && d.Flag()
 	}
 	return m
 }

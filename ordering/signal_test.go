@@ -95,7 +95,7 @@ func TestForwardedAcksAreEncodedAfterOlderFields(t *testing.T) {
 func TestAttestedIndexIsEncodedAfterOlderFields(t *testing.T) {
 	status := *signals()["standing"].(*ReplicaStatus)
 	older := EncodeSignal(&status)
-	status.Carries, status.Attested = true, 41
+	status.Carries, status.Attested, status.Former = true, 41, true
 	b := EncodeSignal(&status)
 	if !bytes.HasPrefix(b, older) {
 		t.Error("the earlier fields have changed")

@@ -213,7 +213,7 @@ func (p *Printer) replyHelp() {
 	if p.pane != nil {
 		p.status("Marks on your messages: … not delivered yet, ✓ delivered, ✓✓ read, ✗ not sent.")
 	} else {
-		p.status("A message that ends in … has no final position yet. /confirmations says who has read it.")
+		p.status("Your own message ends in … if it has no final position yet. /confirmations says who has read it.")
 	}
 	p.status("Any other line is sent as a message. To start a message with a slash, type //.")
 }

@@ -131,7 +131,7 @@ func role(r control.Role) election.Role {
 
 // voter builds the election's description of voter v.
 func (f *finality) voter(v ordering.Origin) election.Voter {
-	x := election.Voter{Origin: v, Rank: f.peers.rank(v), Former: f.peers.former(v.Device)}
+	x := election.Voter{Origin: v, Rank: f.peers.rank(v), Former: f.peers.hasGone(v)}
 	if v == f.cfg.Self {
 		x.Heard = true
 		x.CaughtUp = true

@@ -249,6 +249,13 @@ func (ps *peers) former(d ordering.DeviceKey) bool {
 	return (wasMember || ps.wasMailbox(d)) && !ps.graph.IsMailbox(d)
 }
 
+// hasGone reports whether v is a former member, by the graph or by its own status. A replica that was only shown its own
+// removal lacks the removals of others too (B13).
+func (ps *peers) hasGone(v ordering.Origin) bool {
+	s := ps.statusOf(v)
+	return ps.former(v.Device) || s != nil && s.Former
+}
+
 // departs reports whether this replica is about to stop, or is a former member (B9).
 func (ps *peers) departs() bool { return ps.own.Draining || ps.former(ps.cfg.Self.Device) }
 

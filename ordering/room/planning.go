@@ -124,7 +124,7 @@ func (l *leader) candidate(v ordering.Origin) seats.Candidate {
 	x := seats.Candidate{
 		Origin: v,
 		Rank:   l.peers.rank(v),
-		Barred: !l.peers.trusted(v) || l.peers.former(v.Device) || !mayVote,
+		Barred: !l.peers.trusted(v) || l.peers.hasGone(v) || !mayVote,
 	}
 	match := l.progress(v).Match
 	if s := l.peers.statusOf(v); match > 0 && s != nil {

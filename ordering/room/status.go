@@ -61,6 +61,7 @@ func (st *statusExchange) own() ordering.ReplicaStatus {
 		LastIndex: st.status.LastIndex,
 		Bundles:   true,
 		Carries:   true,
+		Former:    st.peers.former(st.cfg.Self.Device),
 	}
 	if st.finality != nil {
 		list := st.finality.list

@@ -26,6 +26,13 @@ var patches = []struct {
 		scene: "55_different_epochs",
 	},
 	{
+		bug:   "B13: a voter's own word that it is a former member is ignored",
+		file:  "room/peers.go",
+		right: "s != nil && s.Former",
+		wrong: "s != nil && false",
+		scene: "b13_two_removed_voters",
+	},
+	{
 		bug:   "P5: an observer asks for records at the full rate for ever",
 		file:  "room/status.go",
 		right: "unchangedFor-reminderPatience",

@@ -120,6 +120,10 @@ func joinPending(w chat.Waiting) string {
 	case chat.WaitAdmission:
 		return "Asking a member to let this computer in."
 	case chat.WaitInviters:
+		if len(w.Members) > 0 {
+			return "This room comes from your other computer, " + List(w.Members) + "." +
+				joiningContinues + "that computer, or a member that it has met since, can be reached."
+		}
 		return "None of the members in the invite can be reached." + joiningContinues + "one can."
 	case chat.WaitMember:
 		return "The computers that answer are not in the room any more." +
@@ -216,6 +220,9 @@ func RoomWaiting(r *chat.Room) string {
 		return text + "Your last message has been delivered."
 	case r.Waiting.Removed:
 		return text + "You no longer share a room, so your request may never arrive."
+	case len(names) == 0 && hasMessage && r.Online > 1:
+		return text + "Your last message has not been delivered, although you are both online. " +
+			"If a request from another computer of yours has arrived first, that one must be accepted. " + refusalRule
 	case len(names) == 0:
 		return text + "Your messages are saved, and sent when you are both online, " +
 			"or through a mailbox if one of you has one. " + refusalRule

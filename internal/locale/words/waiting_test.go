@@ -21,10 +21,13 @@ func TestWaitingSaysHowManyMembersMustAnswer(t *testing.T) {
 func TestPendingDirectRequestTextSaysWhereMessagesAreDelivered(t *testing.T) {
 	online := []chat.Mailbox{{Name: "pi", Online: true}}
 	away := []chat.Mailbox{{Name: "pi"}}
+	refused := "Your last message has not been delivered, although you are both online. " +
+		"If a request from another computer of yours has arrived first, that one must be accepted. " + refusalRule
 	for want, r := range map[string]chat.Room{
 		"What you write goes to the mailbox pi.":                        {Online: 1, Mailboxes: online},
 		"What you write goes to the mailbox pi once it can be reached.": {Online: 1, Mailboxes: away},
-		"You are both online.":                                          {Online: 2, Mailboxes: away},
+		refused:                {Online: 2, Last: &chat.Message{Kind: chat.KindText}},
+		"You are both online.": {Online: 2, Mailboxes: away},
 	} {
 		r.Waiting = chat.Waiting{Reason: chat.WaitConsent, Members: []string{"Cy"}}
 		if got := RoomWaiting(&r); got != "Cy has not accepted yet. "+want {

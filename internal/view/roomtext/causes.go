@@ -139,6 +139,7 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 	switch {
 	case asking && offline:
 		closed = lang.Tr(phrase.NoNetworkJoin)
+	case awaitsLinkedDevice(r) && searchIsOff(w): // that computer is usually just off
 	case asking && cause != "":
 		closed = cause
 	case banner != "":

@@ -98,12 +98,19 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 		text = phrase.DeviceGone
 	case text == phrase.WaitRemoved && len(r.Waiting.Members) > 0:
 		text = phrase.WaitRemovedBy
+	case awaitsLinkedDevice(r):
+		text = phrase.WaitLinked
 	case text == phrase.WaitApproval && r.Waiting.Away:
 		text = phrase.WaitNoAdmin
 	case text == phrase.WaitApproval && len(r.Waiting.Members) > 0:
 		text = phrase.WaitAdmins
 	}
 	return lang.Tr(text, locale.Args{"Names": lang.Names(r.Waiting.Members)})
+}
+
+// awaitsLinkedDevice reports whether r is being joined by the invite of a linked device that cannot be reached.
+func awaitsLinkedDevice(r *chat.Room) bool {
+	return r.Waiting.Reason == chat.WaitInviters && len(r.Waiting.Members) > 0
 }
 
 // MayWrite reports whether the person can write in a room.

@@ -30,7 +30,7 @@ func (h *History) completePair(ctx context.Context, v *roomview.View, c *chat.Ro
 		}
 	}
 	if c.Waiting.Reason == chat.WaitConsent {
-		c.Waiting.Removed = !h.rooms.SharesRoomWith(v.Pair.Other)
+		c.Waiting.Removed = !h.rooms.MayShareRoomWith(v.Pair.Other)
 	}
 	c.Outsiders = h.rooms.Outsiders(v)
 }

@@ -181,10 +181,14 @@ func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]bool {
 	return unlinked
 }
 
-// SharesRoomWith reports whether this device and a device of p are both members of a room.
-func (g *Registry) SharesRoomWith(p ordering.PersonKey) bool {
+// MayShareRoomWith reports whether this device and a device of p are both members of a room, or the members of one of a linked
+// device's rooms are not known here yet.
+func (g *Registry) MayShareRoomWith(p ordering.PersonKey) bool {
 	for _, r := range g.All() {
 		v := r.View()
+		if v.Unknown && v.Room.State == chat.Joining {
+			return true
+		}
 		for d := range v.Member {
 			if v.Inside() && v.Authors.IsOwnDevice(d, p) {
 				return true
@@ -198,6 +202,10 @@ func (g *Registry) SharesRoomWith(p ordering.PersonKey) bool {
 // by signature.
 func (g *Registry) Outsiders(v *roomview.View) (titles []string) {
 	if !v.Private() || v.Room.State != chat.Joined {
+		return nil
+	}
+	// Until a request is accepted, only the requester's devices admit anybody, and only the groups name the recipient's devices.
+	if v.Room.Waiting.Reason == chat.WaitConsent && len(g.LastDevicesOf(v.Pair.Other)) == 0 {
 		return nil
 	}
 	for _, m := range v.Members {

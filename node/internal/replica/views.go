@@ -15,6 +15,7 @@ import (
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
+	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
@@ -408,11 +409,23 @@ func (vs *views) fillSummary(v *roomview.View) {
 		v.ShowPair(v.IsBeingRequested() && vs.isOnline(v.Pair.Other))
 	}
 	if v.Room.State == chat.Joining {
+		if v.Room.Waiting.Reason == chat.WaitInviters {
+			v.Room.Waiting.Members = vs.linkedInviter(v)
+		}
 		v.Room.Progress = chat.Progress{Have: v.Entries, Want: v.Meta.Target.Count()}
 		if p := &v.Room.Progress; p.Want > 0 { // members go on writing during the download
 			p.Want = max(p.Want, p.Have)
 		}
 	}
+}
+
+// linkedInviter returns the name of the linked device whose invite the room is being joined with, or nil.
+func (vs *views) linkedInviter(v *roomview.View) []string {
+	l, _ := invite.Parse(v.Meta.Invite, time.Time{}) // the link was checked before it was stored
+	if len(l.Peers) == 0 || !vs.People.Linked.Has(l.Peers[0].Device) {
+		return nil
+	}
+	return []string{naming.Shown(vs.People.Linked.Book().NameOf(l.Peers[0].Device), "?")}
 }
 
 // receivedFrom returns the position of our first message whose delivery status differs between old and now,
