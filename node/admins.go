@@ -107,22 +107,19 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.Ad
 		return err
 	}
 	m, devices, err := n.memberCalled(ctx, r, member, "grant or remove admin rights")
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case (m.Admin > 0) == (deed == ordering.Appoint): // the member already has the requested role
-		return nil
-	case m.Creator:
-		return chat.Errorf(chat.CodeForbidden, "The creator of a room always remains an administrator.")
-	}
-	if deed == ordering.Withdraw {
-		n.endRules(ctx, r, devices)
 	}
 	v := r.View()
-	for _, d := range devices {
-		if v.IsAdmin(d) == (deed == ordering.Appoint) {
-			continue
+	hasRole := func(d ordering.DeviceKey) bool { return v.IsAdmin(d) == (deed == ordering.Appoint) }
+	devices = slices.DeleteFunc(devices, hasRole)
+	if deed == ordering.Withdraw && len(devices) > 0 {
+		if m.Creator || slices.Contains(devices, v.Founder) {
+			return chat.Errorf(chat.CodeForbidden, "The creator of a room always remains an administrator.")
 		}
+		n.endRules(ctx, r, devices)
+	}
+	for _, d := range devices {
 		s, err := r.AdminEntry(ctx, ordering.Decision{Deed: deed, Device: d, Name: v.TitleOf(d)}, 0, nil)
 		if err == nil {
 			err = r.WriteAndWait(ctx, s)

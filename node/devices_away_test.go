@@ -554,3 +554,13 @@ func TestLinkedDeviceThatLacksTheGroupRaisesNoAlarmAboutARequest(t *testing.T) {
 		}
 	})
 }
+
+func TestRoomListShowsTheCurrentNameOfTheLastAuthor(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		bob.untilShown(ana.say("hello").ID)
+		ana.succeeds(ana.SetUsername(t.Context(), "Anita"))
+		bob.until("the list has the new name", func() bool { return bob.state(lobby).Last.Sender == "Anita" })
+	})
+}

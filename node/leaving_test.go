@@ -299,3 +299,33 @@ func TestCreatorThatReturnsAfterDeletionIsNotToldToRecover(t *testing.T) {
 		}
 	})
 }
+
+func TestCreatorsLinkedDeviceIsAnAdministratorAgainAfterItReturnsFirst(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		desk.succeeds(desk.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		desk.stop()
+		switchOn(laptop)
+		time.Sleep(time.Minute)
+		laptop.join(bob.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		laptop.stop()
+		switchOn(desk)
+		desk.untilInside(lobby)
+		time.Sleep(meetingTime)
+		switchOn(laptop)
+		laptop.until("it is an administrator", func() bool { return laptop.state(lobby).Admin })
+		if admins := bob.inner().View().Admins(); !slices.Equal(admins, []string{"Ana"}) {
+			t.Errorf("the administrators are %q", admins)
+		}
+
+		desk.succeeds(desk.DemoteMember(t.Context(), lobby, laptop.NodeID()))
+		laptop.until("it is demoted", func() bool { return !laptop.state(lobby).Admin })
+		desk.succeeds(desk.PromoteMember(t.Context(), lobby, laptop.PeerID()))
+		laptop.until("it is promoted", func() bool { return laptop.state(lobby).Admin })
+	})
+}

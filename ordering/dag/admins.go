@@ -317,11 +317,18 @@ func (g *Graph) Appointments(decision ordering.Ref, limit int) (chain []ordering
 	return chain
 }
 
-// WasEverAppointed reports whether d is the creator, or a decision has ever made d an administrator.
-func (g *Graph) WasEverAppointed(d ordering.DeviceKey) bool {
+// HasRoleByDecision reports whether d is the creator, a decision has ever taken its rights away, or a decision has made it an
+// administrator since it last left.
+func (g *Graph) HasRoleByDecision(d ordering.DeviceKey) bool {
 	m := &g.members
-	appoints := func(i int) bool { return m.list[i].action == ordering.Appoint }
-	return d == m.creator.Device || slices.ContainsFunc(m.about[d], appoints)
+	isAppointed := func(i int) bool { return m.list[i].action == ordering.Appoint }
+	isRevoked := func(i int) bool { return m.list[i].action == ordering.Withdraw || m.list[i].removes() }
+	isCurrent := func(appointment int) bool {
+		endsIt := func(i int) bool { return m.list[i].kind == ordering.KindLeave && !m.list[appointment].past.has(i) }
+		return isAppointed(appointment) && !slices.ContainsFunc(m.about[d], endsIt)
+	}
+	wasRevoked := slices.ContainsFunc(m.about[d], isAppointed) && slices.ContainsFunc(m.about[d], isRevoked)
+	return d == m.creator.Device || wasRevoked || slices.ContainsFunc(m.about[d], isCurrent)
 }
 
 // HadOffice reports whether the author of an accepted entry was an administrator in its causal past. Nothing that

@@ -58,12 +58,15 @@ func (ds *Devices) appointLinked(ctx context.Context, tried map[deviceInRoom]boo
 		}
 		for _, linked := range ds.Book().Linked() {
 			d, attempt := linked.Key, deviceInRoom{linked.Key, r.ID}
+			if !v.Member[d] {
+				delete(tried, attempt) // the device may return
+			}
 			if !v.Member[d] || v.IsAdmin(d) || tried[attempt] {
 				continue
 			}
 			tried[attempt] = true
-			wasAppointed, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return c.Graph().WasEverAppointed(d) })
-			if err == nil && !wasAppointed {
+			isDecided, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return c.Graph().HasRoleByDecision(d) })
+			if err == nil && !isDecided {
 				err = r.WriteAndWait(ctx, r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Appoint, Device: d}))
 			}
 			errs = errors.Join(errs, err)

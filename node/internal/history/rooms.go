@@ -120,12 +120,23 @@ func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Messa
 			changesNameOrDevice := m.Kind == chat.KindRenamed || m.Change.OwnDevice
 			isGone := m.Deleted() || m.Disappeared
 			if !changesNameOrDevice && !isGone {
+				useCurrentName(r.View(), &m, &row)
 				return &m, h.caption(ctx, r, &m)
 			}
 			last = cmp.Or(last, &m)
 		}
 	}
 	return last, nil
+}
+
+// useCurrentName gives a message its author's current name, as the open conversation does. A message under another person's
+// name keeps that name, which its warning is about.
+func useCurrentName(v *roomview.View, m *chat.Message, row *storage.Row) {
+	author, known := v.AuthorAt(row.ID.Origin.Device, row.ClientKey)
+	if known && m.Kind.Said() && m.Namesake == "" {
+		m.Sender = author.Name
+		m.Tag = v.NameOwners.TagOf(row.ClientKey, author.Name)
+	}
 }
 
 // caption copies an album's caption, which is stored with its first picture, to last.

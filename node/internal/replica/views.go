@@ -265,11 +265,6 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.NameOwners = v.AssignNames(vs.state.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
 	v.Claimants = maps.Clone(vs.lines.claims.claimant)
-	v.Titles = v.MakeTitles(vs.state.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string {
-		return vs.lines.joiners.of(g, d)
-	})
-	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
-	v.NameMailboxes()
 	v.Member = make(map[ordering.DeviceKey]bool)
 	for _, m := range v.Members {
 		if !m.Former {
@@ -277,6 +272,11 @@ func (vs *views) fillMembers(v *roomview.View) {
 		}
 	}
 	v.Firsts = v.FirstDevices(vs.People.Linked.Has)
+	v.Titles = v.MakeTitles(vs.state.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string {
+		return vs.lines.joiners.of(g, d)
+	})
+	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
+	v.NameMailboxes()
 	v.Departed = vs.departed(v)
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()

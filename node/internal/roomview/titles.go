@@ -23,10 +23,9 @@ func (v *View) MakeTitles(
 	have ordering.Vector,
 	given func(ordering.DeviceKey) string,
 ) map[ordering.DeviceKey]string {
+	claims := v.claims(ctx, ps)
 	byClaim := slices.Clone(v.Members) // in order of admission
-	slices.SortStableFunc(byClaim, func(a, b dag.Member) int {
-		return cmp.Compare(v.claim(ctx, ps, &a), v.claim(ctx, ps, &b))
-	})
+	slices.SortStableFunc(byClaim, func(a, b dag.Member) int { return cmp.Compare(claims[a.Device], claims[b.Device]) })
 	titles := make(map[ordering.DeviceKey]string, len(v.Members))
 	taken := make(map[string]bool, len(v.Members))
 	for _, m := range byClaim {
@@ -67,6 +66,19 @@ func (v *View) TitlesOfAwaited(origins []ordering.Origin) []string {
 		}
 		return title + suffix
 	})
+}
+
+// claims returns the claim of each device. The members of one person share their best claim, so that the first of them, which
+// stands for the person in lists, gets the plain name.
+func (v *View) claims(ctx context.Context, ps *people.People) map[ordering.DeviceKey]int {
+	claims := make(map[ordering.DeviceKey]int, len(v.Members))
+	for _, m := range v.Members {
+		claims[m.Device] = v.claim(ctx, ps, &m)
+	}
+	for d, first := range v.Firsts {
+		claims[first] = min(claims[first], claims[d])
+	}
+	return claims
 }
 
 // claim ranks members that compete for the same display name. The lowest value wins.
