@@ -555,7 +555,9 @@ func TestMessageThatIsMovedToAnotherDirectConversationBringsNoOldNameBack(t *tes
 		ana, desk := anaWithBob(t)
 		laptop := desk.linkNew("laptop")
 		time.Sleep(meetingTime)
-		desk.stop()
+		switchOff(ana, desk, laptop)
+		desk.workAlone(func() { desk.succeeds(desk.SetUsername(t.Context(), "Boris")) })
+		switchOn(ana, laptop)
 		laptop.succeeds(laptop.SetUsername(t.Context(), "Bert"))
 		room, _ := laptop.writeTo("Ana", "from the laptop")
 		ana.untilDirect(room, chat.WaitRequest, "from the laptop")
@@ -572,6 +574,11 @@ func TestMessageThatIsMovedToAnotherDirectConversationBringsNoOldNameBack(t *tes
 		}
 		if title := ana.state(room).Name; title != "Bert" {
 			t.Errorf("the title is %q", title)
+		}
+		for _, m := range must(ana.Members(t.Context(), room))(t) {
+			if !m.Self && m.People[0].Name != "Bert" {
+				t.Errorf("%s belongs to %s", m.Name, m.People[0].Name)
+			}
 		}
 	})
 }

@@ -151,8 +151,9 @@ func TestReturnAfterDeletionThroughAnUnawareMemberOutlastsTheOldLeave(t *testing
 		switchOn(ana)
 		bob.join(ana.invite(chat.InviteOptions{Uses: 1}))
 		time.Sleep(meetingTime)
-		if lines := ana.lines(); lines[len(lines)-1].Kind != chat.KindJoined || lines[len(lines)-1].Sender != "Bob" {
-			t.Errorf("the history ends with %+v", lines[len(lines)-1])
+		isOther := func(m chat.Message) bool { return m.Kind != chat.KindJoined || m.Sender != "Bob" }
+		if joins := slices.DeleteFunc(ana.lines(), isOther); len(joins) != 2 {
+			t.Errorf("Bob has joined %d times, want 2", len(joins))
 		}
 		ana.stop()
 		id := bob.say("back").ID
