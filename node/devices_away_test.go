@@ -12,6 +12,7 @@ import (
 	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // anaWithTwoComputers returns three stopped nodes that share the lobby.
@@ -562,5 +563,45 @@ func TestRoomListShowsTheCurrentNameOfTheLastAuthor(t *testing.T) {
 		bob.untilShown(ana.say("hello").ID)
 		ana.succeeds(ana.SetUsername(t.Context(), "Anita"))
 		bob.until("the list has the new name", func() bool { return bob.state(lobby).Last.Sender == "Anita" })
+	})
+}
+
+func TestUnblockingRestoresMoreUnreadMessagesThanOnePageHolds(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		const sent = storage.MaxUnread + 20
+		count := bob.state(lobby).Unread + sent
+		ana.sayMany("bulk", sent)
+		bob.until("all have arrived", func() bool { return bob.state(lobby).Unread == count })
+		for _, blocked := range []bool{true, false} {
+			bob.succeeds(bob.SetBlocked(t.Context(), "", "Ana", blocked))
+			time.Sleep(meetingTime)
+		}
+		if got := bob.state(lobby).Unread; got != count {
+			t.Errorf("%d messages are unread, want %d", got, count)
+		}
+	})
+}
+
+func TestDeviceThatOnlyTookARequestIsNoOutsiderOnceTheGroupIsDeleted(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		group := bob.inner().ID.String()
+		switchOn(bob, desk)
+		room, _ := bob.writeTo("Ana", "oi")
+		desk.untilDirect(room, chat.WaitRequest, "oi")
+		desk.stop()
+		switchOn(laptop)
+		laptop.untilDirect(room, chat.WaitRequest, "oi")
+		laptop.succeeds(laptop.AnswerRequest(t.Context(), room, true))
+		bob.untilDirect(room, "", "oi")
+		bob.succeeds(bob.LeaveRoom(t.Context(), group))
+		time.Sleep(time.Minute)
+		bob.succeeds(bob.DeleteRoom(t.Context(), group, true))
+		if outsiders := bob.state(room).Outsiders; len(outsiders) > 0 {
+			t.Errorf("%q are said to be outsiders", outsiders)
+		}
 	})
 }

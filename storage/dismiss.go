@@ -85,19 +85,30 @@ func (s *Store) SkipSender(ctx context.Context, room ordering.RoomID, sender ord
 }
 
 // UnskipSender makes the messages of one person unread again that were left out of the count, and that the user has not
-// read past. It affects the newest MaxUnread of them, and none whose Lamport timestamp is afterTS or lower.
+// read past. It affects none whose Lamport timestamp is afterTS or lower.
 func (s *Store) UnskipSender(ctx context.Context, room ordering.RoomID, sender ordering.PersonKey, afterTS uint64) error {
 	const text = `SELECT ` + rowColumns + ` FROM entries e INDEXED BY lines_shown
 		WHERE room = ` + roomNum + ` AND hidden = 0 AND about IS NULL AND was_read <> ?4
-			AND place > (SELECT seen_final FROM rooms WHERE id = ?1)
+			AND place < ?5 AND place > (SELECT seen_final FROM rooms WHERE id = ?1)
 			AND (place < x'01' OR place > (SELECT read_tail FROM rooms WHERE id = ?1))
 			AND ` + packed.SenderKey + ` = ?2
 		ORDER BY place DESC LIMIT ?3`
-	values := args{room[:], sender[:], MaxUnread, int(flagSeen)}
-	rows, err := query.All(ctx, s.stmts, "skipped lines", text, values, (*Row).columns)
-	if err != nil {
-		return err
+	before := []byte{0xff} // after every place
+	for {
+		values := args{room[:], sender[:], MaxUnread, int(flagSeen), before}
+		rows, err := query.All(ctx, s.stmts, "skipped lines", text, values, (*Row).columns)
+		if err != nil || len(rows) == 0 {
+			return err
+		}
+		if err := s.unskip(ctx, room, rows, afterTS); err != nil {
+			return err
+		}
+		before = rows[len(rows)-1].Place()
 	}
+}
+
+// unskip is UnskipSender for one page of lines.
+func (s *Store) unskip(ctx context.Context, room ordering.RoomID, rows []Row, afterTS uint64) error {
 	return s.do(ctx, "count the lines of a person again", func(t *writer) {
 		num := t.room(room)
 		for _, row := range rows {

@@ -105,6 +105,17 @@ func (m *membership) hostsOf(admit *fact) []ordering.DeviceKey {
 	return hosts
 }
 
+// HostsOf returns the devices that have written an Admit entry for d, or made its invite.
+func (g *Graph) HostsOf(d ordering.DeviceKey) (hosts []ordering.DeviceKey) {
+	m := &g.members
+	for _, f := range m.of(m.all, d) {
+		if admitting(f) {
+			hosts = append(hosts, m.hostsOf(f)...)
+		}
+	}
+	return hosts
+}
+
 // CameThrough reports whether host wrote one of the given Admit entries, or made its invite.
 func (g *Graph) CameThrough(host ordering.DeviceKey, admits []ordering.Ref) bool {
 	m := &g.members

@@ -31,6 +31,16 @@ func Cards(lang locale.Language, members []chat.Member) []Card {
 	return onlineFirst(cards)
 }
 
+// CountLeaving counts the people who have left, and are listed only because one of their devices has yet to learn of that.
+func CountLeaving(members []chat.Member) (count int) {
+	for _, m := range chat.ByPerson(members) {
+		if m.Leaving {
+			count++
+		}
+	}
+	return count
+}
+
 // CardsForGuest is like [Cards] for a phone user, to whom the local node is just another member.
 func CardsForGuest(lang locale.Language, members []chat.Member) []Card {
 	shown := slices.Clone(members)

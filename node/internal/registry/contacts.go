@@ -199,13 +199,9 @@ func (g *Registry) MayShareRoomWith(p ordering.PersonKey) bool {
 }
 
 // Outsiders returns the names of devices ever admitted to a private room that neither participant has claimed
-// by signature.
+// by signature, and that the local person's devices have not let in.
 func (g *Registry) Outsiders(v *roomview.View) (titles []string) {
 	if !v.Private() || v.Room.State != chat.Joined {
-		return nil
-	}
-	// Until a request is accepted, only the requester's devices admit anybody, and only the groups name the recipient's devices.
-	if v.Room.Waiting.Reason == chat.WaitConsent && len(g.LastDevicesOf(v.Pair.Other)) == 0 {
 		return nil
 	}
 	for _, m := range v.Members {
@@ -213,7 +209,7 @@ func (g *Registry) Outsiders(v *roomview.View) (titles []string) {
 			as := r.View().Authors
 			return as.IsOwnDevice(m.Device, v.Pair.Own) || as.IsOwnDevice(m.Device, v.Pair.Other)
 		}
-		if !v.Ours(m.Device) && !slices.ContainsFunc(g.All(), signed) {
+		if !v.Ours(m.Device) && !v.LetInByUs(m.Device) && !slices.ContainsFunc(g.All(), signed) {
 			titles = append(titles, v.Titles[m.Device])
 		}
 	}

@@ -83,6 +83,10 @@ func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
 		p.Own, p.Other = p.Other, p.Own
 		p.Began = false
 	}
+	p.Hosts = make(map[ordering.DeviceKey][]ordering.DeviceKey, len(v.Members))
+	for _, m := range v.Members {
+		p.Hosts[m.Device] = vs.state.core.Graph().HostsOf(m.Device)
+	}
 	p.Blocked = vs.People.Blocks.Has(p.Other)
 	p.Agreed = p.Began || v.Authors.Joined(p.Own) || vs.Directs.Trusts(p.Own, p.Other)
 	return p

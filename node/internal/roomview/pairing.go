@@ -18,12 +18,13 @@ import (
 type Pairing struct {
 	Kind       chat.RoomKind
 	Own, Other ordering.PersonKey
-	OtherName  string                        // the latest name of Other that any room knows, or ""
-	Began      bool                          // the local person created the room
-	Agreed     bool                          // the local person has accepted, or need not be asked
-	Blocked    bool                          // the local person has blocked the other
-	Linked     func(ordering.DeviceKey) bool // reports whether a device is linked to this one
-	SaidLeft   Departure                     // what a device of the other person has answered when it was shown the room
+	OtherName  string                                      // the latest name of Other that any room knows, or ""
+	Hosts      map[ordering.DeviceKey][]ordering.DeviceKey // for each device, those that have invited or admitted it
+	Began      bool                                        // the local person created the room
+	Agreed     bool                                        // the local person has accepted, or need not be asked
+	Blocked    bool                                        // the local person has blocked the other
+	Linked     func(ordering.DeviceKey) bool               // reports whether a device is linked to this one
+	SaidLeft   Departure                                   // what a device of the other person has answered when it was shown the room
 }
 
 // Departure says how the other person has ended a direct conversation. Its values are stored.
@@ -62,6 +63,14 @@ func (as Authors) Joined(p ordering.PersonKey) bool {
 // Ours reports whether a device in a private room belongs to the local person.
 func (v *View) Ours(d ordering.DeviceKey) bool {
 	return d == v.Origin.Device || v.Pair.Linked(d) || v.Authors.IsOwnDevice(d, v.Pair.Own)
+}
+
+// LetInByUs reports whether only this device and its linked ones have invited and admitted d to a direct conversation. They do
+// that only for the devices of the two people, which they may have known from a group that is gone. An unlinked device does not
+// count, because it may have been stolen.
+func (v *View) LetInByUs(d ordering.DeviceKey) bool {
+	isForeign := func(host ordering.DeviceKey) bool { return host != v.Origin.Device && !v.Pair.Linked(host) }
+	return v.Pair.Kind == chat.Direct && !slices.ContainsFunc(v.Pair.Hosts[d], isForeign)
 }
 
 // Bars reports whether d is denied access, even if it is a member.
