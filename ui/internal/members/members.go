@@ -71,7 +71,7 @@ func (d *Dialogs) KeepMembers(
 		for _, c := range cards {
 			words = append(words, cardWords(c))
 		}
-		kit.SetParagraph(title, kit.Lang().Members(len(cards) - roster.CountLeaving(members)))
+		kit.SetParagraph(title, kit.Lang().Members(len(cards)-roster.CountLeaving(members)))
 		list.Set(words, func(i int) {
 			if cards[i].Phone {
 				d.showOnPhone(room, members, cards[i].ID)
