@@ -201,3 +201,26 @@ func TestRemovedDeviceIgnoresTheWelcomeOfAnUnawareMember(t *testing.T) {
 		}
 	})
 }
+
+func TestRemovingAnUninvitedMemberLeavesItsOwnGuestUninvited(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Dee")
+		ana, bob, dee := nodes[0], nodes[1], nodes[2]
+		ana.workAlone(func() { ana.expel(dee) })
+		switchOn(dee)
+		first, second := start(t, loopback(t, "first")), start(t, loopback(t, "second"))
+		first.join(dee.invite(chat.InviteOptions{}))
+		second.join(first.invite(chat.InviteOptions{}))
+		switchOn(bob)
+		time.Sleep(meetingTime)
+		switchOff(dee, first, second)
+		switchOn(ana)
+		ana.until("both guests need an invite", func() bool { return len(ana.inner().View().Uninvited) == 2 })
+
+		ana.expel(first, bob)
+		if uninvited := bob.inner().View().Uninvited; len(uninvited) != 1 || uninvited[second.device()] != dee.device() {
+			t.Errorf("%d members need an invite, want only the second guest", len(uninvited))
+		}
+	})
+}

@@ -2,6 +2,7 @@ package dag
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"tertulia/ordering"
@@ -65,14 +66,30 @@ func (g *Graph) GuestsOfRemoved() map[ordering.DeviceKey]ordering.DeviceKey {
 	for before := -1; before != len(guests); {
 		before = len(guests)
 		for _, member := range m.known() {
-			admits, _ := m.admits(m.all, member.Device)
+			admits := m.decisiveAdmits(member)
 			isValid := func(admit int) bool { return m.removedHost(admit, guests) == ordering.DeviceKey{} }
 			if len(admits) > 0 && !slices.ContainsFunc(admits, isValid) {
 				guests[member.Device] = m.removedHost(admits[0], guests)
 			}
 		}
 	}
+	maps.DeleteFunc(guests, func(guest, _ ordering.DeviceKey) bool { return !g.IsMember(guest) })
 	return guests
+}
+
+// decisiveAdmits returns the Admits that make a device a member. For a former member it returns all its Admits, because
+// its guests do not become valid when it goes.
+func (m *membership) decisiveAdmits(member Member) (admits []int) {
+	if !member.Former {
+		admits, _ = m.admits(m.all, member.Device)
+		return admits
+	}
+	for i, f := range m.of(m.all, member.Device) {
+		if admitting(f) {
+			admits = append(admits, i)
+		}
+	}
+	return admits
 }
 
 // removedHost returns a host of an Admit that an administrator had removed before, or else the value of a host in guests. It

@@ -283,8 +283,8 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Strays = g.Strays()
 	if len(v.Strays) > 0 {
 		v.LateStrays = g.LateStrays()
-		v.Uninvited = g.GuestsOfRemoved()
 	}
+	v.Uninvited = g.GuestsOfRemoved()
 	v.Reinstated = g.Reinstated()
 	v.RemovedAgain = g.RemovedAgain()
 	v.Missed = vs.missedDevices(v)
