@@ -25,9 +25,9 @@ const (
 	maxStalls   = 8 // how often rejoinStall doubles while the same peers stay connected
 )
 
-// CheckProgress completes the join once all entries up to the heads reported at admission have arrived. The download
-// can stall, because the heads may be false or the admitting member offline. CheckProgress then completes the join
-// without the missing entries, or requests admission again.
+// CheckProgress completes the join once all entries up to the heads reported at admission have arrived, and those that
+// the preview shows. The download can stall, because the heads may be false or the admitting member offline.
+// CheckProgress then completes the join without the missing entries, or requests admission again.
 func (j *joining) CheckProgress(now time.Time) {
 	if j.state.meta.State != string(chat.Joining) || j.state.asking() {
 		j.StallAt = time.Time{}
@@ -38,7 +38,8 @@ func (j *joining) CheckProgress(now time.Time) {
 	// be shorter here than at the admitting member, and stay so.
 	fetched := j.state.core.Graph().Sync().Covers(j.state.meta.Target)
 	member := j.state.isMember()
-	if member && fetched {
+	awaitsPreviewed := len(j.peers) > 0 && !j.state.core.Graph().Sync().Covers(j.previewed)
+	if member && fetched && !awaitsPreviewed {
 		j.complete()
 		return
 	}
@@ -52,7 +53,7 @@ func (j *joining) CheckProgress(now time.Time) {
 	}
 	stall := joinStall
 	switch {
-	case fetched: // only the Admit entry is missing
+	case fetched && !member: // only the Admit entry is missing
 		stall = rejoinStall<<min(j.stalls, maxStalls) + j.state.core.ReplyLag()
 	case dropped:
 		stall = rejoinStall + election.ReplyLag(j.Host.Net.TimeoutRTT(j.state.meta.Via))
@@ -93,6 +94,7 @@ func (j *joining) isDropped() bool {
 // complete completes the join: it marks the room as joined, drops the preview and announces the local people.
 func (j *joining) complete() {
 	j.wasDropped = false
+	j.previewed = nil
 	j.setKept(false)
 	j.state.meta.State = string(chat.Joined)
 	j.state.meta.Target = nil
@@ -169,6 +171,12 @@ func (j *joining) showEarly(runs ...ordering.Verified) {
 	}
 	if err := j.Host.Store.Preview(j.state.ctx, j.ID, entries); err != nil {
 		j.Log.Warn("could not keep the preview", "err", err)
+	}
+	if j.previewed == nil {
+		j.previewed = ordering.Vector{}
+	}
+	for _, x := range entries {
+		j.previewed[x.Entry.Origin] = max(j.previewed[x.Entry.Origin], x.Entry.Seq)
 	}
 	j.lines.changedFrom = chat.BeforeAll
 }

@@ -79,6 +79,9 @@ type joining struct {
 	// does not accept this device's removal answers every request with an admission.
 	stalls       int
 	stalledAmong uint64
+	// previewed has the newest line of each chain in the preview. Such a line would vanish for a while if the join ended
+	// before it is in the graph.
+	previewed ordering.Vector
 	// wasDropped is the result of isDropped when StallAt was last checked.
 	wasDropped bool
 	// replayRemoval, if set, handles a removal of this device again that a member pushed during the join. Only the history

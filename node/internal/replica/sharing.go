@@ -59,6 +59,7 @@ func (sh *sharing) reconcile() {
 			sh.state.core.Connect(now, d)
 			sh.state.core.Observe(now, d, p.Vital)
 			sh.peers[d] = p.Session
+			delete(sh.strangers.introduced, d) // the peer may fetch an old Leave entry, and drop this device again
 			sh.separation.Connected(now, d)
 			sh.separation.saveLater(now)
 			sh.presence.Schedule(now)

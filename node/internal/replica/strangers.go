@@ -53,7 +53,7 @@ type strangers struct {
 }
 
 // introduce sends this device's Admit entries to the connected members that do not share the room with it,
-// once per connection.
+// once per connection, and again whenever such a member stops sharing it.
 func (s *strangers) introduce() {
 	g := s.state.core.Graph()
 	isInside := s.state.meta.State == string(chat.Joined) && s.state.keepsRoom()

@@ -47,7 +47,7 @@ func (v *View) FirstDevices(isLinked func(ordering.DeviceKey) bool) map[ordering
 		case m.Former || !known:
 		case !met:
 			byPerson[owner.Person] = owner
-		case (owner.Marks|first.Marks)&storage.AuthorLinked != 0:
+		default:
 			firsts[m.Device] = first.Device
 		}
 	}
@@ -66,7 +66,7 @@ func (v *View) FirstDevices(isLinked func(ordering.DeviceKey) bool) map[ordering
 			firsts[m.Device] = ownFirst
 		}
 	}
-	v.groupRecipientDevices(firsts)
+	v.groupPartnerDevices(firsts)
 	return v.byEarliest(firsts)
 }
 
@@ -89,16 +89,18 @@ func (v *View) byEarliest(firsts map[ordering.DeviceKey]ordering.DeviceKey) map[
 	return sorted
 }
 
-// groupRecipientDevices adds to firsts the devices that have taken an unanswered request for a direct conversation. They
-// name their owner only when the request is accepted.
-func (v *View) groupRecipientDevices(firsts map[ordering.DeviceKey]ordering.DeviceKey) {
-	if v.Pair.Kind != chat.Direct || v.Authors.Joined(v.Pair.Other) {
+// groupPartnerDevices adds to firsts the other person's devices in a direct conversation. A device names its owner only
+// once it has joined and knows that the request is accepted, so one that has named nobody counts as that person's too.
+func (v *View) groupPartnerDevices(firsts map[ordering.DeviceKey]ordering.DeviceKey) {
+	if v.Pair.Kind != chat.Direct {
 		return
 	}
 	var theirs []ordering.DeviceKey
 	for _, m := range v.Members {
-		if !m.Former && !v.Ours(m.Device) {
+		owner, hasNamedOwner := v.Authors.Owner(m.Device)
+		if !m.Former && !v.Ours(m.Device) && (!hasNamedOwner || owner.Person == v.Pair.Other) {
 			theirs = append(theirs, m.Device)
+			delete(firsts, m.Device)
 		}
 	}
 	for i := 1; i < len(theirs); i++ {

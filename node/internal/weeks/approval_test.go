@@ -24,6 +24,12 @@ type joinRequest struct {
 // names reports whether the request's invite has the address of a device.
 func (r *joinRequest) names(d *device) bool { return r != nil && d == r.host }
 
+// hasLostInviter reports whether a device was approved, and the member that had invited it has left.
+func (r *room) hasLostInviter(d *device) bool {
+	request := r.requests[d]
+	return request != nil && r.members[d.person] && !r.members[request.host.person]
+}
+
 // requireApproval gives a new room the rule that newcomers need approval.
 func (w *world) requireApproval(s step) bool {
 	in := w.adminIn(s)

@@ -53,9 +53,25 @@ func (s *screen) learns(d *deed, from *device) bool {
 		return true
 	case r.leftOn[from]:
 		meets := r.knownToLeaver[from][s.device] && (s.lists(from) || !r.hasToldOfLeaving(from))
-		return d.from == from && s.exchanges() && meets
+		return d.from == from && s.exchanges() && meets && !s.rejects(from)
 	case d.concerns == s.device.person:
 		return from.screens[r].exchanges() && (s.lists(from) || r.requests[s.device].names(from))
+	}
+	return false
+}
+
+// rejects reports whether this device has learnt of a member's removal before it learnt of d, which came in through that
+// member. It accepts no entries from d then (H6).
+func (s *screen) rejects(d *device) bool {
+	for range s.world.devices { // returns can make the chain of admitters a cycle
+		admitter := s.model.admitters[d]
+		if admitter == nil || s.lists(d) {
+			return false
+		}
+		if len(s.removalsOf(admitter.person)) > 0 {
+			return true
+		}
+		d = admitter
 	}
 	return false
 }

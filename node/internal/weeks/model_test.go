@@ -47,6 +47,8 @@ type room struct {
 	membershipChanges map[string]int           // how often each person was approved or removed, was invited, or has left
 	knownToLeaver     map[*device]set[*device] // the members that a device listed when its owner left there
 
+	admitters map[*device]*device // the device by which each one was last admitted
+
 	removals     map[string]int // how often each person was removed
 	pastRemovals set[string]    // the ids of the lines that removed somebody who was invited again afterwards
 
@@ -221,6 +223,7 @@ func (r *room) joinedBefore(d *device, t time.Time) bool {
 
 // recordNewcomer notes which messages precede the admission of a device.
 func (r *room) recordNewcomer(d, admittedBy *device) {
+	r.admitters[d] = admittedBy
 	for _, m := range r.messages {
 		c := m.at(d)
 		// Nobody knows the age of a message with a date in the future, until its timer ends somewhere.

@@ -47,6 +47,8 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		membershipChanges: map[string]int{},
 		knownToLeaver:     map[*device]set[*device]{},
 
+		admitters: map[*device]*device{},
+
 		removals:     map[string]int{},
 		pastRemovals: set[string]{},
 
@@ -132,8 +134,10 @@ func (w *world) leave(s step) bool {
 		in.model.knownToLeaver[d][member] = true
 	}
 	left := in.model.recordMembership(deedOfLeaving, d, d.person, []*device{d})
-	for _, witness := range witnesses { // the call has waited for a confirmation
-		left.reached[witness.device] = true
+	for _, witness := range witnesses {
+		if witness.device.person != d.person { // the call has waited for the confirmation of another person
+			left.reached[witness.device] = true
+		}
 	}
 	w.renewBackup(d)
 	return true
@@ -272,7 +276,9 @@ func (w *world) answerPrompts() {
 		// have got from a linked device, and its screen then says to ask for another.
 		hasLostInvite := s.Waiting.Reason == chat.WaitRevoked && s.model.removed[s.device.person]
 		isLeftOut := s.model.members[s.device.person] && (s.Waiting.Reason == chat.WaitRemoved || hasLostInvite)
-		needsInvite := isLeftOut || s.isMember() && s.isUnaccepted()
+		// An approved newcomer whose inviter has left knows no other member, and the stories have no mDNS.
+		hasLostInviter := s.Waiting.Reason == chat.WaitMember && s.model.hasLostInviter(s.device)
+		needsInvite := isLeftOut || hasLostInviter || s.isMember() && s.isUnaccepted()
 		if needsInvite && time.Since(w.reunitedAt) > promptDelay {
 			w.inviteAgain(s)
 		}

@@ -38,7 +38,8 @@ func (s *screen) connects() error {
 		if isSibling && !other.isActive() && !s.model.everDeparted(d.person) && !s.Private() {
 			return fmt.Errorf("the linked device %s is not in the room", d.name)
 		}
-		if other.exchanges() && s.canFind(d) && !(s.showsOnline(d) && other.showsOnline(s.device)) {
+		mustConnect := other.exchanges() && s.canFind(d) && !s.rejects(d) && !other.rejects(s.device)
+		if mustConnect && !(s.showsOnline(d) && other.showsOnline(s.device)) {
 			return fmt.Errorf("there is no connection with %s", d.name)
 		}
 	}
