@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"time"
@@ -396,8 +397,13 @@ func (n handler) ServeFile(
 	if r := n.roomFor(d, req.Room); r != nil {
 		return n.cache.Serve(r, d, req, send)
 	}
+	if r := n.rooms.Room(req.Room); r != nil && r.View().Guests[d] {
+		return errAdmissionPending // an empty answer would say that the file is not here, and the peer would not ask again
+	}
 	return nil
 }
+
+var errAdmissionPending = errors.New("node: the peer's admission has not arrived yet")
 
 // roomFor returns the room id if d is one of its members or mailboxes. Otherwise it counts a refusal and
 // returns nil.

@@ -66,10 +66,22 @@ func (s *Store) IsRead(ctx context.Context, room ordering.RoomID, arrival uint64
 	return query.First(ctx, s.stmts, "read state of a line", text, values, query.OneColumn[bool])
 }
 
-// SeenTentative returns the last tentative line of each chain that the user has seen.
-func (s *Store) SeenTentative(ctx context.Context, room ordering.RoomID) (ordering.Vector, error) {
+// SeenBeyondIndex returns the last line of each chain that the user has seen, among the lines that [Store.SeenUpTo] does not
+// cover. Those are tentative, or have become final after a line that is unread.
+func (s *Store) SeenBeyondIndex(ctx context.Context, room ordering.RoomID) (ordering.Vector, error) {
 	const seen = `(was_read = ?2 OR was_read = 0 AND place <= (SELECT read_tail FROM rooms WHERE id = ?1))`
-	return s.lastTentative(ctx, room, seen, int(flagSeen))
+	last, err := s.lastTentative(ctx, room, seen, int(flagSeen))
+	if err != nil {
+		return nil, err
+	}
+	const text = `SELECT ` + originBytes + `, max(seq)` + fromRead + ` AND was_read = ?2
+		AND place > (SELECT read_final FROM rooms WHERE id = ?1) AND place <= (SELECT seen_final FROM rooms WHERE id = ?1)
+		GROUP BY e.origin`
+	finals, err := query.All(ctx, s.stmts, "final lines that were seen", text, args{room[:], int(flagSeen)}, query.IDColumns)
+	for _, id := range finals {
+		last[id.Origin] = max(last[id.Origin], id.Seq)
+	}
+	return last, err
 }
 
 // TentativeUpTo returns the last tentative line of each chain that is at or before place.
@@ -150,6 +162,8 @@ func (x *emission) carryReadState(was []byte, flag readFlag, index uint64) readF
 		return flag
 	case followsReadLines:
 		return flagNone
+	case isSeen:
+		return flagSeen
 	}
 	return flagIgnored
 }

@@ -51,6 +51,9 @@ func (p *presence) unkeptWrite() *storage.Write {
 func (p *presence) beyondIndexMark(d ordering.DeviceKey, who ordering.PersonKey, read ordering.Vector) ordering.Vector {
 	upTo := p.Receipts[roomview.ReaderKey{Device: d, Person: who}].UpTo
 	beyond := read.Clone()
+	if d == p.Host.Device && p.isUnprovable(upTo) {
+		return beyond
+	}
 	maps.DeleteFunc(beyond, func(o ordering.Origin, seq uint64) bool {
 		index := p.finalIndexOf(ordering.EntryID{Origin: o, Seq: seq})
 		return index > 0 && index <= upTo
@@ -75,23 +78,23 @@ func (p *presence) finalIndexOf(id ordering.EntryID) uint64 {
 // maxUnprovable is the number of final lines beyond which an entry mark no longer stands in for an index mark.
 const maxUnprovable = 256
 
-// splitAtProvable splits the final list up to upTo into an index that other members can reach, and the chains of the
-// lines after it. A member ignores an index mark beyond its own final list.
-func (p *presence) splitAtProvable(upTo uint64) (index uint64, beyond ordering.Vector) {
+// isUnprovable reports whether other members may be unable to reach an index. They ignore an index mark beyond their own
+// final list.
+func (p *presence) isUnprovable(index uint64) bool {
 	provable := p.state.core.ProvableIndex()
-	if provable == 0 || provable >= upTo || upTo-provable > maxUnprovable {
-		return upTo, nil
-	}
-	rows, err := p.Host.Store.Finals(p.state.ctx, p.ID, provable, int(upTo-provable))
-	if err != nil {
-		return upTo, nil
-	}
-	beyond = make(ordering.Vector)
+	return provable > 0 && provable < index && index-provable <= maxUnprovable
+}
+
+// newestChains returns the chains of the last final lines up to an index, for an entry mark that stands in for an index mark.
+func (p *presence) newestChains(upTo uint64) ordering.Vector {
+	count := min(upTo, maxUnprovable)
+	rows, _ := p.Host.Store.Finals(p.state.ctx, p.ID, upTo-count, int(count)) // the next round tries again
+	chains := make(ordering.Vector)
 	for i := range rows {
 		id := rows[i].ID
-		beyond[id.Origin] = max(beyond[id.Origin], id.Seq)
+		chains[id.Origin] = max(chains[id.Origin], id.Seq)
 	}
-	return provable, beyond
+	return chains
 }
 
 // confirmEntries signs and records a local person's entry mark, if read has lines that the person's marks lack.
@@ -122,10 +125,10 @@ func (p *presence) noteSeenEntries(now time.Time, key ed25519.PrivateKey, name s
 	if !p.sharesReading() {
 		return false
 	}
-	seen, err := p.Host.Store.SeenTentative(p.state.ctx, p.ID)
+	seen, err := p.Host.Store.SeenBeyondIndex(p.state.ctx, p.ID)
 	if err != nil {
 		if p.state.ctx.Err() == nil {
-			p.Log.Warn("could not find the tentative lines that were read", "err", err)
+			p.Log.Warn("could not find the lines that were read", "err", err)
 		}
 		return false
 	}

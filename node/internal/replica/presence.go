@@ -334,18 +334,19 @@ func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) 
 }
 
 // confirm signs and records a local person's index mark if upTo advances it. Final lines that other members may be
-// unable to make final go into the entry mark instead.
+// unable to make final go into the entry mark instead. That includes the lines of an index mark that was signed just before a
+// crash, which cost this device the leader's attestation.
 func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, upTo uint64) {
 	marked := p.Receipts[roomview.ReaderKey{Device: p.Host.Device, Person: people.PersonKey(key)}].UpTo
-	if upTo <= marked {
-		return
+	index := upTo
+	if p.isUnprovable(upTo) {
+		index = p.state.core.ProvableIndex()
 	}
-	index, beyond := p.splitAtProvable(upTo)
 	if index > marked {
 		p.takeOwn(now, ordering.SignReceipt(p.Host.Key, key, p.ID, name, index))
 	}
-	if len(beyond) > 0 {
-		p.confirmEntries(now, key, name, beyond)
+	if index < upTo {
+		p.confirmEntries(now, key, name, p.newestChains(upTo))
 	}
 }
 

@@ -80,7 +80,7 @@ func (p *presence) signPrivate(now time.Time) error {
 	}
 	key.Entries = true
 	old := p.private.Receipts[key]
-	seen, err := p.Host.Store.SeenTentative(p.state.ctx, p.ID)
+	seen, err := p.Host.Store.SeenBeyondIndex(p.state.ctx, p.ID)
 	if err == nil && !old.Entries.Vector().Covers(seen) {
 		version := nextMarkVersion(now, old.Version)
 		p.private.Take(now, p.Host.Device, ordering.SignEntryMark(p.Host.Key, own.Key, p.ID, own.Name, version, seen))
