@@ -5,7 +5,7 @@ package chat
 type Waiting struct {
 	Reason   WaitReason
 	Members  []string // display names; their meaning depends on Reason
-	Enough   int      // WaitReturn, WaitAnswer: how many of Members are needed; 0 = all
+	Enough   int      // WaitReturn, WaitAnswer: how many of Members are needed; 0 = all, or as many as have a vote
 	Away     bool     // WaitApproval: none of Members is online. WaitNobody: there is no quorum without them
 	Unlinked bool     // WaitRemoved: the user removed this device from another device
 	// Restored, with WaitReturn, means that the missing voters are the pre-restore instances of Members, or

@@ -224,3 +224,33 @@ func TestRemovingAnUninvitedMemberLeavesItsOwnGuestUninvited(t *testing.T) {
 		}
 	})
 }
+
+// The other guest still takes the first for a member, and would welcome it without a new admission.
+func TestGuestOfARemovedMemberKeepsItsNewInviteForTheInviter(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		switchOn(bob)
+		guest, other := start(t, loopback(t, "guest")), start(t, loopback(t, "other"))
+		guest.join(bob.invite(chat.InviteOptions{}))
+		other.join(bob.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		switchOff(bob, guest, other)
+		ana.workAlone(func() { ana.expel(bob) })
+		switchOn(ana, guest)
+		guest.until("the guest is told", func() bool { return guest.state(lobby).Waiting.Reason == chat.WaitUnaccepted })
+		link := ana.invite(chat.InviteOptions{})
+		switchOff(ana, guest)
+
+		switchOn(guest, other)
+		time.Sleep(meetingTime)
+		must(guest.JoinRoom(t.Context(), link))(t)
+		time.Sleep(meetingTime)
+		switchOff(guest, other)
+
+		switchOn(ana, guest)
+		time.Sleep(meetingTime)
+		guest.untilShown(ana.tell("welcome back"))
+	})
+}

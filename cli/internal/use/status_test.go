@@ -122,7 +122,7 @@ func TestStatusNamesMembersNeededToRestoreQuorum(t *testing.T) {
 		{1, false, "when Maria, Clara or Ben is back, unless the vote has passed"},
 		{2, true, "when 2 of Maria, Clara and Ben are back, unless the vote has passed"},
 		{3, true, "when Maria, Clara and Ben are back, unless the vote has passed"},
-		{0, false, "when Maria, Clara and Ben are back, unless the vote has passed"},
+		{0, false, "Some or all of these are needed: Maria, Clara and Ben."},
 	} {
 		text := statusWords(chat.Status{Warnings: []chat.Warning{{Kind: chat.WarnMajority, Members: []string{"Maria", "Clara", "Ben"}, Enough: c.enough, Creator: c.creator}}}, nil)
 		if !strings.Contains(text, c.want) || strings.Contains(text, "rooms recover") != c.creator {

@@ -76,8 +76,11 @@ func waitingForReturn(room string, w chat.Waiting) string {
 }
 
 // AwaitedVoters names the absent voters, of whom enough must return. This node cannot know whether they have passed their
-// votes on while they were away from it.
+// votes on while they were away from it. enough is 0 if the node does not know the voters, and members lists everybody absent.
 func AwaitedVoters(members []string, enough int) string {
+	if enough == 0 && len(members) > 1 {
+		return "Messages become final when more members are back. Some or all of these are needed: " + List(members) + "."
+	}
 	return "Messages become final when " + Returned(members, enough) + unlessVotesMoved + "."
 }
 

@@ -243,13 +243,16 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 			addrs = append(addrs, a+"/p2p/"+p2p.PeerIDOf(p.Device))
 		}
 	}
-	if v.Removed { // the other members may not know of the removal, and would welcome this device in vain
+	switch {
+	case v.Removed: // the other members may not know of the removal, and would welcome this device in vain
 		for _, m := range v.Members {
 			if m.Admin > 0 {
 				addrs = append(addrs, j.Host.Net.AddrsOf(m.Device)...)
 			}
 		}
-	} else {
+	case v.Self && len(v.Meta.Target) == 0:
+		// Some members do not accept this device's admission. Those that do would welcome it without writing a new one.
+	default:
 		for d := range j.Host.Connections.Sharing(j.ID) { // these peers consider this device a member
 			addrs = append(addrs, j.Host.Net.AddrsOf(d)...)
 		}
