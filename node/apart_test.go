@@ -748,3 +748,44 @@ func TestSeenMessagesAreReadAlthoughAnEarlierOneIsNot(t *testing.T) {
 		}
 	})
 }
+
+func TestPersonWhoHasLeftOnAnotherDeviceIsNeitherAVoterNorAwaited(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, _, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		desk.succeeds(desk.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+
+		motion := bob.card(bob.openCard(chat.CardSpec{Type: chat.CardMotion, Title: "Mend the roof"}))
+		if motion.Listed != 1 {
+			t.Errorf("%d people may vote", motion.Listed)
+		}
+		if missing := must(bob.Info(t.Context(), lobby, bob.tell("anybody?")))(t).Missing; len(missing) > 0 {
+			t.Errorf("the message has yet to reach %q", missing)
+		}
+	})
+}
+
+func TestDeviceOfAPersonWhoHasLeftReadsLaterMessagesOnlyAfterAReturn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		desk.succeeds(desk.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		bob.tell("a surprise party")
+		switchOff(desk, bob)
+
+		switchOn(laptop, bob)
+		time.Sleep(meetingTime)
+		if laptop.isInside(lobby) || laptop.decrypts("surprise") {
+			t.Errorf("the laptop is inside: %t; it reads along: %t", laptop.isInside(lobby), laptop.decrypts("surprise"))
+		}
+		laptop.join(bob.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		laptop.wantText("a surprise party")
+	})
+}

@@ -182,6 +182,8 @@ func holdersByPerson(
 	for d, has := range holds {
 		isWriters := v.FirstOf(d) == v.FirstOf(writer)
 		switch {
+		case v.HasDeparted(d) && !has:
+			continue
 		case !isWriters:
 			d = v.FirstOf(d)
 		case v.FirstOf(d) != v.FirstOf(v.Origin.Device):

@@ -381,9 +381,9 @@ func (n handler) ServeFinals(
 	return nil
 }
 
-func (n handler) ServeKeys(_ context.Context, d ordering.DeviceKey, req wire.KeysRequest) wire.KeysReply {
+func (n handler) ServeKeys(ctx context.Context, d ordering.DeviceKey, req wire.KeysRequest) wire.KeysReply {
 	if r := n.roomFor(d, req.Room); r != nil && r.View().Member[d] { // mailboxes never get keys (M1)
-		return r.ServeKeys(req)
+		return r.ServeKeys(ctx, d, req)
 	}
 	return wire.KeysReply{}
 }

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -225,7 +226,7 @@ func TestRemovingAnUninvitedMemberLeavesItsOwnGuestUninvited(t *testing.T) {
 	})
 }
 
-// The other guest still takes the first for a member, and would welcome it without a new admission.
+// The other guest still takes the first for a member. That must neither end the rejection, nor use up the invite.
 func TestGuestOfARemovedMemberKeepsItsNewInviteForTheInviter(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -245,12 +246,38 @@ func TestGuestOfARemovedMemberKeepsItsNewInviteForTheInviter(t *testing.T) {
 
 		switchOn(guest, other)
 		time.Sleep(meetingTime)
+		guest.wantState(chat.Joined, chat.WaitUnaccepted)
 		must(guest.JoinRoom(t.Context(), link))(t)
 		time.Sleep(meetingTime)
+		guest.wantState(chat.Joining, chat.WaitInviters)
 		switchOff(guest, other)
 
 		switchOn(ana, guest)
 		time.Sleep(meetingTime)
 		guest.untilShown(ana.tell("welcome back"))
+	})
+}
+
+func TestDeviceThatTheRemoverDidNotKnowSaysThatItsOwnerWasRemoved(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		switchOn(bob)
+		laptop := bob.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(bob, laptop)
+		ana.workAlone(func() { ana.expel(bob) })
+		meetBriefly(ana, laptop)
+
+		switchOn(laptop)
+		if w := laptop.state(lobby).Waiting; w.Reason != chat.WaitRemoved || !slices.Equal(w.Members, []string{"Ana"}) {
+			t.Errorf("the laptop waits: %+v", w)
+		}
+		laptop.stop()
+
+		switchOn(ana, laptop)
+		laptop.join(ana.invite(chat.InviteOptions{}))
+		laptop.untilShown(ana.tell("welcome back"))
 	})
 }

@@ -424,7 +424,7 @@ const (
 	SomeConnected  = "{{.Some}} of {{.All}} computers are connected."
 	ReachAll       = "What you write arrives at once."
 	LastToAll      = "Your last message has reached everybody."
-	LastToSome     = "Your last message has reached {{.Some}} of the {{.All}} others."
+	LastToSome     = "Your last message has reached at least {{.Some}} of the {{.All}} others."
 	LastToNobody   = "Nobody has received your last message yet."
 	LastFileNone   = "Nobody has fully downloaded your last file yet."
 	OlderFileNone  = "Nobody has downloaded an earlier file of yours yet."

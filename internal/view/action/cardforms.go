@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/roster"
 )
 
 // cardForms builds the forms and buttons that open cards and make moves in one room.
@@ -145,7 +146,7 @@ func (f cardForms) people(ctx context.Context) (list []chat.Person, err error) {
 	}
 	members, err := f.Node.Members(ctx, f.room.ID)
 	seen := map[string]bool{}
-	for _, member := range chat.ByPerson(members) {
+	for _, member := range chat.ByPerson(roster.Staying(members)) {
 		isReader := func(p chat.Person) bool { return !p.Phone && p.Name == view.Username }
 		if member.Self && !slices.ContainsFunc(member.People, isReader) {
 			list = append(list, chat.Person{ID: view.Username, Name: view.Username})

@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/roster"
 )
 
 // NameAwayVoters returns the views of the last Read, extending each poll's close confirmation with the names
@@ -43,6 +44,7 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 // AwayWarning names the people who could still vote on c or change their vote, but whose devices are unreachable. If
 // nobody is connected, the reader may also lack newcomers and changed votes. The warning ends with a space, or is empty.
 func AwayWarning(c *chat.Card, members []chat.Member, r Reader) string {
+	members = roster.Staying(members)
 	away := awayPeople(members)
 	isAlone := len(away) > 0 && !slices.ContainsFunc(members, hasCompany)
 	away = slices.DeleteFunc(away, func(p chat.Person) bool {

@@ -97,3 +97,16 @@ func TestAwayPeopleIncludesANewcomerFromWhomNoLineHasArrived(t *testing.T) {
 		t.Errorf("away are %+v", away)
 	}
 }
+
+func TestCloseWarningLeavesOutAPersonWhoHasLeft(t *testing.T) {
+	members := []chat.Member{
+		{Self: true, State: chat.PeerConnected},
+		{State: chat.PeerConnected},
+		{State: chat.PeerLeft, Leaving: true, People: []chat.Person{{ID: "Rosa", Name: "Rosa"}}},
+	}
+	var poll chat.Card
+	poll.Type = chat.CardPoll
+	if got := AwayWarning(&poll, members, Reader{Lang: locale.English}); got != "" {
+		t.Errorf("the warning is %q", got)
+	}
+}

@@ -95,15 +95,7 @@ func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 	case c.HideCounts:
 		v.Notes = append(v.Notes, r.tr(phrase.PollHidden))
 	}
-	if c.Late {
-		v.Warning = r.tr(phrase.CardLate)
-		if VotesForOthers(c) {
-			v.Warning = r.tr(phrase.CardLateBallots)
-		}
-		v.Late = v.Final
-	} else if c.LateVoters > 0 {
-		v.Notes = append(v.Notes, r.tr(phrase.CardLateVoters, locale.Args{"Count": r.number(c.LateVoters)}))
-	}
+	r.addLateVotes(v, c)
 	if votes && c.Several {
 		v.Actions = append(v.Actions, Action{
 			Label:   r.tr(phrase.PollVote),
@@ -215,4 +207,22 @@ func drawUnofficial(v *View, c *chat.Card, r Reader) {
 		v.Unofficial, v.Kind = true, join(v.Kind, r.tr(phrase.CardUnofficialKind)) // also in Kind, because card lists omit the notes
 		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))
 	}
+}
+
+// addLateVotes says which votes came after the close. Until the result is final, such a vote may still get an earlier position.
+func (r Reader) addLateVotes(v *View, c *chat.Card) {
+	count := locale.Args{"Count": r.number(c.LateVoters)}
+	switch {
+	case c.Late && !v.Final:
+		v.Warning = r.tr(phrase.CardMaybeLate)
+	case c.Late && VotesForOthers(c):
+		v.Warning = r.tr(phrase.CardLateBallots)
+	case c.Late:
+		v.Warning = r.tr(phrase.CardLate)
+	case c.LateVoters > 0 && !v.Final:
+		v.Notes = append(v.Notes, r.tr(phrase.CardMaybeLateVoters, count))
+	case c.LateVoters > 0:
+		v.Notes = append(v.Notes, r.tr(phrase.CardLateVoters, count))
+	}
+	v.Late = c.Late && v.Final
 }

@@ -68,7 +68,7 @@ func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]C
 			if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // not found: the user has just left the room
 				return nil, err
 			}
-			b.addMembers(r, members)
+			b.addMembers(r, roster.Staying(members))
 		}
 	}
 	all := slices.DeleteFunc(b.all, func(c Contact) bool { return b.out[c.ID] })

@@ -24,7 +24,7 @@ func TestReadContactsListsMessageablePeopleAndTagsNamesakes(t *testing.T) {
 	node := membersByRoom{
 		"a": {at(me), {Self: true, People: []chat.Person{me}}, at(bob, chat.Person{Name: "Guest", ID: "1"}), at(bob), at(owner("Clara", "cccc1111")), at(asks), at(),
 			at(chat.Person{Name: "Bot", ID: "2", Bot: true}), at(chat.Person{Name: "Kim", ID: "3", Phone: true}), at(chat.Person{Name: "Troll", ID: "4", Owner: true, Blocked: true})},
-		"b":    {at(bob), at(owner("clara", "cccc2222"))},
+		"b":    {at(bob), at(owner("clara", "cccc2222")), {Leaving: true, People: []chat.Person{owner("Eva", "eeee0000")}}},
 		"gone": {at(owner("Old", "5"))},
 	}
 	contacts, err := ReadContacts(t.Context(), node, []chat.Room{

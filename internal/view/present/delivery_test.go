@@ -10,7 +10,7 @@ import (
 )
 
 func TestDeliveryTextDescribesLastOwnMessageDespiteLaterOnesByOthers(t *testing.T) {
-	for received, want := range map[int]string{1: phrase.LastToNobody, 2: phrase.LastToOne, 3: "Your last message has reached 2 of the 3 others.", 4: phrase.LastToAll} {
+	for received, want := range map[int]string{1: phrase.LastToNobody, 2: phrase.LastToOne, 3: "Your last message has reached at least 2 of the 3 others.", 4: phrase.LastToAll} {
 		messages := []chat.Message{{Kind: chat.KindText, Mine: true, Received: 2}, {Kind: chat.KindText, Mine: true, Received: received}, {Kind: chat.KindText}}
 		s := Snapshot{Room: "a", Messages: messages, View: chat.View{Rooms: []chat.Room{{ID: "a", State: chat.Joined, Members: 4, Last: &messages[2]}}}}
 		if got := DeliveryText(locale.English, &s); got != want {

@@ -41,6 +41,11 @@ func CountLeaving(members []chat.Member) (count int) {
 	return count
 }
 
+// Staying returns members without the devices whose owner has left.
+func Staying(members []chat.Member) []chat.Member {
+	return slices.DeleteFunc(slices.Clone(members), func(m chat.Member) bool { return m.Leaving })
+}
+
 // CardsForGuest is like [Cards] for a phone user, to whom the local node is just another member.
 func CardsForGuest(lang locale.Language, members []chat.Member) []Card {
 	shown := slices.Clone(members)

@@ -8,6 +8,7 @@ import (
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 	"tertulia/internal/view/rowview"
 )
 
@@ -34,8 +35,8 @@ func dockedOf(s *present.Snapshot, was []*cardview.View) *Docked {
 // Voters returns the people who can be chosen as voters of a decision, sorted by name.
 func Voters(members []chat.Member) (list []Item) {
 	listed := map[string]bool{}
-	for i := range members {
-		for _, p := range members[i].People {
+	for _, m := range roster.Staying(members) {
+		for _, p := range m.People {
 			if !listed[p.ID] {
 				list, listed[p.ID] = append(list, Item{p.ID, markup.VisibleLine(p.Called())}), true
 			}

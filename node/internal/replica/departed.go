@@ -3,6 +3,7 @@ package replica
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -63,9 +64,9 @@ func (ls *lines) leaveLineOf(person ordering.PersonKey, isOwn func(ordering.Devi
 	return newest, nil
 }
 
-// departed returns the value of v.Departed. It needs the members and the authors of v.
-func (vs *views) departed(v *roomview.View) map[ordering.DeviceKey]bool {
-	departed := make(map[ordering.DeviceKey]bool)
+// departures returns the value of v.Departures. It needs the members and the authors of v.
+func (vs *views) departures(v *roomview.View) map[ordering.DeviceKey]uint64 {
+	departures := make(map[ordering.DeviceKey]uint64)
 	for _, m := range v.Members {
 		if !m.Former || m.Removed {
 			continue
@@ -84,8 +85,26 @@ func (vs *views) departed(v *roomview.View) map[ordering.DeviceKey]bool {
 			vs.lines.Log.Warn("could not look for the line by which a person left", "err", err)
 		}
 		for _, d := range remaining {
-			departed[d] = line != nil && vs.state.core.Graph().AdmittedAt(d) < line.TS
+			if line != nil && vs.state.core.Graph().AdmittedAt(d) < line.TS {
+				departures[d] = line.TS
+			}
 		}
 	}
-	return departed
+	return departures
+}
+
+// departures returns View.Departures, or nil while the room is being loaded.
+func (ks *keys) departures() map[ordering.DeviceKey]uint64 {
+	if v := ks.View(); v != nil {
+		return v.Departures
+	}
+	return nil
+}
+
+// withholds reports whether a room key is kept from the member d, because d's owner had left before the key was made. d can
+// still read the line that says so.
+func (ks *keys) withholds(id ordering.KeyID, d ordering.DeviceKey) bool {
+	leftAt, hasLeft := ks.departures()[d]
+	first := slices.IndexFunc(ks.Grants, func(g KeyGrant) bool { return g.ID.Short() == id.Short() })
+	return hasLeft && first >= 0 && ks.Grants[first].At.TS > leftAt
 }

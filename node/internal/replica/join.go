@@ -250,8 +250,7 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 				addrs = append(addrs, j.Host.Net.AddrsOf(m.Device)...)
 			}
 		}
-	case v.Self && len(v.Meta.Target) == 0:
-		// Some members do not accept this device's admission. Those that do would welcome it without writing a new one.
+	case v.SeeksNewAdmission(): // the members that accept the old admission would welcome this device without a new one
 	default:
 		for d := range j.Host.Connections.Sharing(j.ID) { // these peers consider this device a member
 			addrs = append(addrs, j.Host.Net.AddrsOf(d)...)

@@ -28,7 +28,8 @@ func (ks *keys) ungranted() (due []missingGrant) {
 			names := func(x KeyGrant) bool {
 				return (x.ID == id || x.ID == id.Short()) && slices.Contains(x.To, m.Device)
 			}
-			if mailed && len(l.members) < ordering.MaxMembers-1 && !slices.ContainsFunc(ks.Grants, names) {
+			isDue := !slices.ContainsFunc(ks.Grants, names) && !ks.withholds(id, m.Device)
+			if mailed && len(l.members) < ordering.MaxMembers-1 && isDue {
 				l.members = append(l.members, m.Device)
 			}
 		}
@@ -36,7 +37,7 @@ func (ks *keys) ungranted() (due []missingGrant) {
 			due = append(due, l)
 		}
 	}
-	if len(due) == 0 {
+	if len(due) == 0 && len(ks.departures()) == 0 {
 		ks.named = state
 	}
 	return due

@@ -134,7 +134,7 @@ func New(e *Env, meta storage.Room) *Room {
 
 // buildComponents creates the components. Each depends only on components that are created before it.
 func (r *Room) buildComponents() {
-	r.keys = &keys{state: r.shared}
+	r.keys = &keys{state: r.shared, View: r.View}
 	r.pending = &pendingChanges{
 		ID:        r.ID,
 		store:     r.Host.Store,
@@ -145,6 +145,7 @@ func (r *Room) buildComponents() {
 	r.strangers = &strangers{
 		ID:         r.ID,
 		Host:       r.Host,
+		People:     r.People,
 		Log:        r.Log,
 		state:      r.shared,
 		introduced: make(map[ordering.DeviceKey]uint64),

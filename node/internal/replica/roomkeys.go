@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/roomkey"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/p2p/wire"
@@ -26,6 +27,7 @@ const (
 // keys tracks the room's keys and grants, and chooses the key that encrypts new entries.
 type keys struct {
 	state *shared
+	View  func() *roomview.View
 
 	Ring    roomkey.Ring
 	Grants  []KeyGrant
@@ -156,12 +158,14 @@ func (ks *keys) scheduleRekey(now time.Time) {
 	ks.RekeyAt = now.Add(rekeyFirst + time.Duration(rank)*step)
 }
 
-// rekey generates a room key, grants it to the current members and returns it. Entries written next can use
-// the key, because they are persisted in the same commit as the grant.
+// rekey generates a room key, grants it to the current members whose owners have not left, and returns it. Entries written
+// next can use the key, because they are persisted in the same commit as the grant.
 func (o *outbox) rekey() (key ordering.RoomKey, err error) {
 	var devices []ordering.DeviceKey
 	for _, m := range o.state.core.Graph().Members() {
-		devices = append(devices, m.Device)
+		if !o.View().HasDeparted(m.Device) {
+			devices = append(devices, m.Device)
+		}
 	}
 	key = roomkey.New()
 	g, err := roomkey.Grant(key, devices)

@@ -72,13 +72,15 @@ func (r *Room) ServeFinals(
 	}
 }
 
-// ServeKeys gives a member the room keys that it asks for.
-func (r *Room) ServeKeys(req wire.KeysRequest) wire.KeysReply {
-	var reply wire.KeysReply
-	for _, id := range req.IDs {
-		if k, ok := r.keys.Ring.Get(id); ok {
-			reply.Keys = append(reply.Keys, k)
+// ServeKeys gives the member d the room keys that it asks for.
+func (r *Room) ServeKeys(ctx context.Context, d ordering.DeviceKey, req wire.KeysRequest) wire.KeysReply {
+	reply, _ := ask(ctx, r.calls, func() (reply wire.KeysReply) { // empty if the room is stopping
+		for _, id := range req.IDs {
+			if k, ok := r.keys.Ring.Get(id); ok && !r.keys.withholds(id, d) {
+				reply.Keys = append(reply.Keys, k)
+			}
 		}
-	}
+		return reply
+	})
 	return reply
 }

@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
 	"tertulia/ordering"
 )
 
@@ -31,10 +32,11 @@ const (
 // strangers handles peers that disagree with this device about membership because one side lacks entries. It
 // exchanges the admission or removal entries that settle the question.
 type strangers struct {
-	ID    ordering.RoomID
-	Host  *host.Host
-	Log   *slog.Logger
-	state *shared
+	ID     ordering.RoomID
+	Host   *host.Host
+	People *people.People
+	Log    *slog.Logger
+	state  *shared
 
 	onRemovedPeer func(d ordering.DeviceKey, removal ordering.Ref) // called once per connection of a removed device
 

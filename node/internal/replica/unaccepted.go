@@ -83,12 +83,17 @@ func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) 
 	if isRejected {
 		s.setRejection(rejection{member: from, admitter: admitter, cause: e.ID()})
 	}
+	// The administrator has removed the person, and did not know of this device.
+	removesOwner := !demotes && s.People.Linked.Has(admitter) && !s.People.Linked.Has(e.Origin.Device)
+	if isRejected && removesOwner {
+		return s.learnRemoval(v)
+	}
 	return demotes && isRejected
 }
 
 // removedAdmitter returns the removed or demoted device because of which the members reject this device, or the zero key.
 // A rejection ends when a member that knows of its cause has accepted this device after all, when the rejecting member has gone
-// from the room, or when this device asks to join again.
+// from the room, or when this device is admitted again or leaves.
 func (s *strangers) removedAdmitter() ordering.DeviceKey {
 	r := s.rejection
 	if r == (rejection{}) {
@@ -100,10 +105,12 @@ func (s *strangers) removedAdmitter() ordering.DeviceKey {
 	admit := g.NewestAdmission(s.Host.Device).EntryID
 	hasAccepted := func(m dag.Member) bool {
 		isOther := m.Device != s.Host.Device && m.Device != r.admitter
-		return isOther && s.state.core.Holds(m.Device, r.cause) && s.state.core.Holds(m.Device, admit)
+		holdsBoth := s.state.core.Holds(m.Device, r.cause) && s.state.core.Holds(m.Device, admit)
+		return isOther && holdsBoth && !slices.Contains(g.Strays(), m.Device) // a stray may be rejected too
 	}
 	isAccepted := shares || slices.ContainsFunc(g.Members(), hasAccepted)
-	if isAccepted || hasGone || s.state.meta.State != string(chat.Joined) {
+	isOutside := s.state.meta.State != string(chat.Joined) && !s.state.asking()
+	if isAccepted || hasGone || isOutside {
 		s.setRejection(rejection{})
 	}
 	return s.rejection.admitter

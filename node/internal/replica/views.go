@@ -277,7 +277,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	})
 	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
 	v.NameMailboxes()
-	v.Departed = vs.departed(v)
+	v.Departures = vs.departures(v)
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()
 	v.Strays = g.Strays()
@@ -317,7 +317,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Settlers = old.Settlers
 	v.Member = old.Member
 	v.Firsts = old.Firsts
-	v.Departed = old.Departed
+	v.Departures = old.Departures
 	v.Founder = old.Founder
 	v.Room.Phones = old.Room.Phones
 	v.Strays = old.Strays
@@ -339,7 +339,7 @@ func copyMembers(v, old *roomview.View) {
 func (vs *views) fillReceipts(v, old *roomview.View) {
 	vs.presence.admitEarly(vs.Host.Now(), v.Order.FinalIndex)
 	version := vs.state.core.HeldVersion() + uint64(vs.state.core.Graph().MembersVersion())
-	sameGroups := old != nil && maps.Equal(v.Firsts, old.Firsts) && maps.Equal(v.Departed, old.Departed)
+	sameGroups := old != nil && maps.Equal(v.Firsts, old.Firsts) && maps.Equal(v.Departures, old.Departures)
 	sameGroups = sameGroups && v.Meta.State == old.Meta.State
 	sameHeld := vs.shownHeld == version && sameGroups
 	vs.shownHeld = version
@@ -351,7 +351,7 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
 			// The author's own devices do not count as recipients, even before they have named their owner in the room.
 			// Nor does a device that is about to leave.
-			if vs.People.Linked.Has(d) || v.Departed[d] || vs.withdrawals.has(d) {
+			if vs.People.Linked.Has(d) || v.HasDeparted(d) || vs.withdrawals.has(d) {
 				d = v.Origin.Device
 			}
 			return v.FirstOf(d)

@@ -176,7 +176,7 @@ func (v *View) TitlesOf(origins []ordering.Origin) []string {
 // device.
 func (v *View) titlesBut(one ordering.DeviceKey) (titles []string) {
 	for d := range v.Member {
-		if v.FirstOf(d) == d && d != v.FirstOf(one) {
+		if v.FirstOf(d) == d && d != v.FirstOf(one) && !v.HasDeparted(d) {
 			titles = append(titles, v.Titles[d])
 		}
 	}
@@ -243,12 +243,13 @@ func (v *View) HasSilentMember(ref string) bool {
 	return false
 }
 
-// Writers returns the names of the current members' authors and phone users that satisfy match.
+// Writers returns the names of the current members' authors and phone users that satisfy match. It leaves out a person who
+// has left on another device.
 func (v *View) Writers(match func(ordering.DeviceKey, storage.Author) bool) map[ordering.PersonKey]string {
 	found := make(map[ordering.PersonKey]string)
 	for d := range v.Member {
 		for _, a := range v.Authors[d] {
-			if match(d, a) {
+			if !v.HasDeparted(d) && match(d, a) {
 				found[a.Person] = a.Name
 			}
 		}

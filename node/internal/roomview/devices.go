@@ -174,12 +174,18 @@ func (v *View) LinkedDevices(isLinked func(ordering.DeviceKey) bool) (list []ord
 // devices has yet to learn of that.
 func (v *View) PeopleCount() int {
 	count := len(v.Member) - len(v.Firsts)
-	for d, hasLeft := range v.Departed {
-		if hasLeft && v.Member[d] && v.FirstOf(d) == d {
+	for d := range v.Departures {
+		if v.Member[d] && v.FirstOf(d) == d {
 			count--
 		}
 	}
 	return count
+}
+
+// HasDeparted reports whether the member d belongs to a person who has left the room on another device.
+func (v *View) HasDeparted(d ordering.DeviceKey) bool {
+	_, hasLeft := v.Departures[d]
+	return hasLeft
 }
 
 // IsFormerOwnDevice reports whether d is another device of this device's person that is no longer a member.

@@ -116,7 +116,7 @@ func (v *View) Over() bool {
 		}
 		hasGone = hasGone || m.Former
 		hasLeft = hasLeft || m.Former && !m.Removed
-		stays = stays || !m.Former && !v.Departed[m.Device]
+		stays = stays || !m.Former && !v.HasDeparted(m.Device)
 	}
 	isRefused := hasLeft && v.Pair.Began && !v.Authors.Joined(v.Pair.Other)
 	return hasGone && !stays || isRefused

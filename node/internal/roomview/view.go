@@ -88,8 +88,9 @@ type View struct {
 	// VoterGoneAt is the date on which a member that still holds a vote left or was removed. If there are several, it
 	// is the latest date. It is zero if all voters are members.
 	VoterGoneAt time.Time
-	// Departed has the devices that are still members, although their owner has left the room on another device.
-	Departed map[ordering.DeviceKey]bool
+	// Departures has the devices that are still members, although their owner has left the room on another device. The value is
+	// the Lamport timestamp of the line that says so.
+	Departures map[ordering.DeviceKey]uint64
 	// Missed has the devices that are still members, although an administrator who did not know them has removed their
 	// owner. The value is that administrator's device.
 	Missed map[ordering.DeviceKey]ordering.DeviceKey
@@ -198,7 +199,7 @@ func (v *View) Waiting() chat.Waiting {
 		switch {
 		case len(v.Rules) > 0 && v.Former(v.Origin.Device): // admitted by a member that runs an older version
 			return chat.Waiting{Reason: chat.WaitApproval}
-		case len(v.Online) > 0 && !v.Removed:
+		case len(v.Online) > 0 && !v.Removed && !v.SeeksNewAdmission():
 			return chat.Waiting{Reason: chat.WaitHistory}
 		}
 		return v.WaitingWith(cmp.Or(reason, chat.WaitAdmission))
@@ -275,6 +276,11 @@ func (v *View) waitingAlone() chat.Waiting {
 		return v.waitingForLost()
 	}
 	return chat.Waiting{Reason: chat.WaitAlone}
+}
+
+// SeeksNewAdmission reports whether this device asks to join again, because some members do not accept its admission.
+func (v *View) SeeksNewAdmission() bool {
+	return v.Meta.State == string(chat.Joining) && v.Meta.Via == ordering.DeviceKey{} && v.Unaccepted()
 }
 
 // Unaccepted reports whether a member rejects this device because its admitter was removed or demoted.

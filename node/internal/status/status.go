@@ -283,7 +283,7 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 			Admin:       m.Admin,
 			Self:        m.Device == rp.host.Device,
 			Settles:     slices.Contains(v.Settlers, m.Device),
-			Leaving:     v.Departed[m.Device],
+			Leaving:     v.HasDeparted(m.Device),
 		}
 		if first, linked := v.Firsts[m.Device]; linked {
 			c.LinkedTo = p2p.PeerIDOf(first)

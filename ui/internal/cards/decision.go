@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 )
 
@@ -96,7 +97,7 @@ func (f *form) addMajority(field action.Field) {
 func votersOf(members []chat.Member, username string) (people []kit.PickItem, silent []string) {
 	seen := map[string]bool{}
 	isUser := func(p chat.Person) bool { return !p.Phone && p.Name == username }
-	for _, m := range chat.ByPerson(members) {
+	for _, m := range chat.ByPerson(roster.Staying(members)) {
 		owned := slices.ContainsFunc(m.People, func(p chat.Person) bool { return !p.Phone })
 		if m.Self && !slices.ContainsFunc(m.People, isUser) {
 			people = append(people, kit.PickItem{Key: username, Title: markup.VisibleLine(username)})
