@@ -140,9 +140,9 @@ type Message struct {
 	// Received is how many of Room.Members are known to have the message and its complete file, including
 	// this node. It stays at 2 if the only other holder is a former member. It is set only for Mine messages.
 	Received int
-	// EditUndelivered reports that no other member and no mailbox has the newest edit. Received, Mailed and read receipts
-	// refer to the message as it was first sent. It is set for the same messages as Received, unless this node
-	// serves phones in the room.
+	// EditUndelivered reports that no other member and no mailbox has the newest edit, or the deletion. Received,
+	// Mailed and read receipts refer to the message as it was first sent. It is set for the same messages as Received,
+	// unless this node serves phones in the room.
 	EditUndelivered bool
 	// Mailed reports that a mailbox is known to have the message. It is set for the same messages as
 	// Received.

@@ -789,3 +789,61 @@ func TestDeviceOfAPersonWhoHasLeftReadsLaterMessagesOnlyAfterAReturn(t *testing.
 		laptop.wantText("a surprise party")
 	})
 }
+
+func TestDeletionThatNobodyHasIsMarkedOnItsMessage(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		id := bob.tell("wrong room")
+		ana.untilShown(id)
+		switchOff(ana)
+		bob.does(chat.KindDeleted, id, "")
+		if !bob.shown(id).EditUndelivered {
+			t.Error("the deletion counts as delivered")
+		}
+		switchOn(ana)
+		time.Sleep(time.Minute)
+		if bob.shown(id).EditUndelivered {
+			t.Error("the deletion counts as undelivered")
+		}
+	})
+}
+
+func TestPersonWhoReturnsWithTwoDevicesJoinsOnce(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop, bob)
+		time.Sleep(meetingTime)
+		desk.succeeds(desk.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		before := len(bob.lines())
+		desk.join(bob.invite(chat.InviteOptions{}))
+		laptop.untilInside(lobby)
+		time.Sleep(meetingTime)
+
+		var withAnotherDevice []bool
+		for _, line := range bob.lines()[before:] {
+			if line.Kind == chat.KindJoined {
+				withAnotherDevice = append(withAnotherDevice, line.Change.OwnDevice)
+			}
+		}
+		if !slices.Equal(withAnotherDevice, []bool{false, true}) {
+			t.Errorf("the lines say that Ana joined with another device: %v", withAnotherDevice)
+		}
+	})
+}
+
+func TestRemovedPersonIsNotToldToWaitForAnApprovalThatNobodyIsAskedFor(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		ana.expel(bob, bob)
+		link := ana.invite(chat.InviteOptions{})
+		switchOff(ana)
+		if w := must(bob.JoinRoom(t.Context(), link))(t).Waiting; w.Reason == chat.WaitApproval {
+			t.Errorf("before any answer, the room waits: %+v", w)
+		}
+	})
+}

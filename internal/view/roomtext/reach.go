@@ -64,7 +64,7 @@ func outOfReachText(lang locale.Language, w chat.Warning) string {
 	case chat.BarrierLocalLink, chat.BarrierSearchOff:
 		return searchOffText(lang, w, phrase.RemedyHere)
 	case chat.BarrierInviterOff:
-		return who + sentences(lang, phrase.BarrierElsewhere, phrase.RemedyInviter)
+		return who + sentences(lang, phrase.BarrierElsewhere, phrase.BarrierOnlyOff, phrase.RemedyInviter)
 	case chat.BarrierBlocked:
 		return who + sentences(lang, phrase.BarrierBlocked, phrase.RemedyMoveHere, detour)
 	case chat.BarrierRandomHere:
@@ -85,11 +85,16 @@ func searchIsOff(w chat.Warning) bool {
 
 // searchOffText describes a warning for which searchIsOff holds. The phrase remedy says where to turn the search on.
 func searchOffText(lang locale.Language, w chat.Warning, remedy string) string {
-	who := WhoIsOutOfReach(lang, w) + " "
-	if w.Barrier == chat.BarrierLocalLink {
-		return who + sentences(lang, phrase.BarrierElsewhere, phrase.BarrierLocalLink, remedy, phrase.RemedyAlsoThere)
+	text := []string{phrase.BarrierElsewhere}
+	if w.RoomID != "" {
+		text = append(text, phrase.BarrierOnlyOff)
 	}
-	return who + sentences(lang, phrase.BarrierElsewhere, remedy)
+	if w.Barrier == chat.BarrierLocalLink {
+		text = append(text, phrase.BarrierLocalLink, remedy, phrase.RemedyAlsoThere)
+	} else {
+		text = append(text, remedy)
+	}
+	return WhoIsOutOfReach(lang, w) + " " + sentences(lang, text...)
 }
 
 // WhoIsOutOfReach returns the sentence that names the people whom a warning reports as unreachable.

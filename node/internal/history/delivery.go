@@ -42,22 +42,29 @@ func (h *History) hasUndeliveredChange(ctx context.Context, r *replica.Room, las
 	return false
 }
 
-// isEditUndelivered reports whether the newest edit of the user's message is known to have reached nobody. That is not
-// known if this node serves phones, because a phone shows an edit without confirming it.
-func (h *History) isEditUndelivered(ctx context.Context, r *replica.Room, of *storage.Row) bool {
+// isChangeUndelivered reports whether the user's newest edit or deletion of a message is known to have reached nobody. That is
+// not known if this node serves phones, because a phone shows a change without confirming it.
+func (h *History) isChangeUndelivered(ctx context.Context, r *replica.Room, of *storage.Row) bool {
 	v := r.View()
 	isServedHere := func(p *roomview.Phone) bool { return p.At(v.Origin.Device) }
 	if !v.HasAudience() || slices.ContainsFunc(v.Phones.List, isServedHere) {
 		return false
 	}
-	edit := h.NewestEdit(ctx, r, of)
-	return edit != nil && !h.isDelivered(ctx, r, edit)
+	change := h.newestChange(ctx, r, of, ordering.LineDeleted)
+	if change == nil {
+		change = h.NewestEdit(ctx, r, of)
+	}
+	return change != nil && !h.isDelivered(ctx, r, change)
 }
 
 // NewestEdit returns the last edit of a message, or nil.
 func (h *History) NewestEdit(ctx context.Context, r *replica.Room, of *storage.Row) *storage.Row {
+	return h.newestChange(ctx, r, of, ordering.LineEdited)
+}
+
+func (h *History) newestChange(ctx context.Context, r *replica.Room, of *storage.Row, kind ordering.Kind) *storage.Row {
 	for _, change := range slices.Backward(h.changesOf(ctx, r, of)) {
-		if change.Kind == ordering.LineEdited {
+		if change.Kind == kind {
 			return &change
 		}
 	}

@@ -45,7 +45,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	m.Mine = isOwnAdminAction(ctx, r, v, &m, &row) || h.isMine(ctx, row.ClientKey)
 	if m.Mine || onPhone && host.PhoneOf(ctx) != nil {
 		h.addDelivery(ctx, r, &m, &row)
-		m.EditUndelivered = m.Edited && h.isEditUndelivered(ctx, r, &row)
+		m.EditUndelivered = (m.Edited || m.Deleted()) && h.isChangeUndelivered(ctx, r, &row)
 	}
 	return m
 }

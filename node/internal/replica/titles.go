@@ -2,6 +2,7 @@ package replica
 
 import (
 	"context"
+	"slices"
 	"strconv"
 
 	"github.com/google/uuid"
@@ -10,6 +11,7 @@ import (
 	"tertulia/internal/clientid"
 	"tertulia/node/internal/people"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -99,6 +101,7 @@ func (o *outbox) leftLines() (says []*PendingEntry) {
 // removed and has been readmitted. The lines are written once for each cause: the new Admit entry, or a Leave entry that
 // arrives after it.
 func (o *outbox) announceRejoin(cause ordering.Ref) {
+	own, _ := o.People.Profile()
 	for _, a := range o.lines.Authors[o.Host.Device] {
 		key, ok := o.People.KeyOf(a.Person)
 		if !ok {
@@ -108,7 +111,20 @@ func (o *outbox) announceRejoin(cause ordering.Ref) {
 		if a.Marks&storage.AuthorAtHome != 0 {
 			purpose = clientid.Joined
 		}
+		if a.Person == own.Person && o.followsLinkedReturn() {
+			purpose = clientid.Linked
+		}
 		id := purpose.ID("/" + cause.String())
 		o.Enqueue(o.StampedEntry(key, ordering.LineJoined, id, ordering.Payload{Name: a.Name}))
 	}
+}
+
+// followsLinkedReturn reports whether a linked device has returned to the room before this one, and so has said that the
+// person is back.
+func (o *outbox) followsLinkedReturn() bool {
+	g := o.state.core.Graph()
+	return slices.ContainsFunc(g.Members(), func(m dag.Member) bool {
+		hasReturned := o.People.Linked.Has(m.Device) && g.EverWent(m.Device)
+		return hasReturned && g.AdmittedAt(m.Device) < g.AdmittedAt(o.Host.Device)
+	})
 }

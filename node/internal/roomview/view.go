@@ -196,8 +196,9 @@ func (v *View) Waiting() chat.Waiting {
 	case chat.Failed:
 		return v.WaitingWith(reason)
 	case chat.Joining:
+		isWelcomed := v.Meta.Via != ordering.DeviceKey{}
 		switch {
-		case len(v.Rules) > 0 && v.Former(v.Origin.Device): // admitted by a member that runs an older version
+		case isWelcomed && len(v.Rules) > 0 && v.Former(v.Origin.Device): // admitted by a member that runs an older version
 			return chat.Waiting{Reason: chat.WaitApproval}
 		case len(v.Online) > 0 && !v.Removed && !v.SeeksNewAdmission():
 			return chat.Waiting{Reason: chat.WaitHistory}
