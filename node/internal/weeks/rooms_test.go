@@ -47,6 +47,7 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		membershipChanges: map[string]int{},
 		knownToLeaver:     map[*device]set[*device]{},
 
+		addressed: set[[2]*device]{},
 		admitters: map[*device]*device{},
 
 		removals:     map[string]int{},

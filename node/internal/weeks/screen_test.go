@@ -79,6 +79,7 @@ func (w *world) readScreens(d *device, changes chat.Changes) {
 		w.must(err)
 		d.screens[r] = s
 		s.recordSightings()
+		s.recordAddresses()
 	}
 }
 

@@ -23,9 +23,22 @@ func (w *world) compare(step) bool {
 }
 
 // canFind reports whether a device must connect to another one in its room. The stories have no mDNS, so a device
-// without the internet search finds only the members that it lists.
+// without the internet search finds only the members whose addresses it has. Somebody who has left passes on entries, but no
+// addresses.
 func (s *screen) canFind(d *device) bool {
-	return s.device.reaches(d) && (s.world.dht != nil || s.lists(d))
+	hasAddress := s.lists(d) && s.model.addressed[[2]*device{s.device, d}]
+	return s.device.reaches(d) && (s.world.dht != nil || hasAddress)
+}
+
+// recordAddresses notes the addresses that this device must have got by now.
+func (s *screen) recordAddresses() {
+	isOtherMember := func(d *device) bool { return d != s.device && s.model.members[d.person] && s.showsOnline(d) }
+	if !slices.ContainsFunc(s.world.computers(), isOtherMember) {
+		return
+	}
+	for _, d := range filter(s.world.devices, s.lists) {
+		s.model.addressed[[2]*device{s.device, d}] = true
+	}
 }
 
 func (s *screen) connects() error {
