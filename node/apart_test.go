@@ -765,6 +765,7 @@ func TestPersonWhoHasLeftOnAnotherDeviceIsNeitherAVoterNorAwaited(t *testing.T) 
 		if missing := must(bob.Info(t.Context(), lobby, bob.tell("anybody?")))(t).Missing; len(missing) > 0 {
 			t.Errorf("the message has yet to reach %q", missing)
 		}
+		bob.writeTo("Ana", "why did you leave?") // the list of members still offers that
 	})
 }
 

@@ -205,7 +205,7 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 		},
 	}
 	for _, match := range matchers {
-		called = v.Writers(match)
+		called = v.listedPeople(match)
 		if len(called) > 0 {
 			break
 		}
@@ -246,10 +246,18 @@ func (v *View) HasSilentMember(ref string) bool {
 // Writers returns the names of the current members' authors and phone users that satisfy match. It leaves out a person who
 // has left on another device.
 func (v *View) Writers(match func(ordering.DeviceKey, storage.Author) bool) map[ordering.PersonKey]string {
+	return v.listedPeople(func(d ordering.DeviceKey, a storage.Author) bool {
+		isPhoneUser := a.Marks&storage.AuthorPhone != 0
+		return (isPhoneUser || !v.HasDeparted(d)) && match(d, a)
+	})
+}
+
+// listedPeople is like Writers, for all people in the list of members.
+func (v *View) listedPeople(match func(ordering.DeviceKey, storage.Author) bool) map[ordering.PersonKey]string {
 	found := make(map[ordering.PersonKey]string)
 	for d := range v.Member {
 		for _, a := range v.Authors[d] {
-			if !v.HasDeparted(d) && match(d, a) {
+			if match(d, a) {
 				found[a.Person] = a.Name
 			}
 		}

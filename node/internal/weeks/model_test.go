@@ -23,6 +23,12 @@ type model struct {
 
 type interval struct{ from, to time.Time }
 
+// position is a final index on one device.
+type position struct {
+	on    *device
+	index uint64
+}
+
 type room struct {
 	name, id string
 	creator  string
@@ -33,11 +39,11 @@ type room struct {
 	strays   set[*device] // linked devices that the creator had not listed when removing their owner
 	messages []*message
 	meetings []*meeting
-	timers   []time.Duration       // the periods that were ever set
-	final    map[uint64]string     // the id of the line that was shown at each final position
-	finalAt  map[uint64]time.Time  // when each position was first shown as final
-	joinedAt map[*device]time.Time // when each device first showed the room as joined
-	lastRead map[string]time.Time  // when each person last read or wrote in the room
+	timers   []time.Duration        // the periods that were ever set
+	final    map[uint64]string      // the id of the line that was shown at each final position
+	finalAt  map[position]time.Time // when each device first showed each position as final
+	joinedAt map[*device]time.Time  // when each device first showed the room as joined
+	lastRead map[string]time.Time   // when each person last read or wrote in the room
 
 	titles, descriptions revisions
 	needsApproval        bool

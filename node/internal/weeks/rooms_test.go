@@ -41,7 +41,7 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		joinedAt: map[*device]time.Time{},
 		lastRead: map[string]time.Time{},
 		final:    map[uint64]string{},
-		finalAt:  map[uint64]time.Time{},
+		finalAt:  map[position]time.Time{},
 
 		requests:          map[*device]*joinRequest{},
 		membershipChanges: map[string]int{},

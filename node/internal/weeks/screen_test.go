@@ -100,8 +100,8 @@ func (s *screen) readLines() {
 }
 
 func (s *screen) recordSightings() {
-	for index := s.FinalIndex; index > 0 && s.model.finalAt[index].IsZero(); index-- {
-		s.model.finalAt[index] = time.Now()
+	for at := (position{s.device, s.FinalIndex}); at.index > 0 && s.model.finalAt[at].IsZero(); at.index-- {
+		s.model.finalAt[at] = time.Now()
 	}
 	if s.isActive() && s.model.joinedAt[s.device].IsZero() {
 		s.model.joinedAt[s.device] = time.Now()

@@ -62,7 +62,7 @@ func (s *screen) connects() error {
 func (s *screen) agreesWithPeers() error {
 	for _, peer := range s.peers() {
 		own, theirs := s.sharedState(), peer.sharedState()
-		if s.model.mayLackProof(s.world, min(s.FinalIndex, peer.FinalIndex), max(s.FinalIndex, peer.FinalIndex)) {
+		if s.mayLackProofAbove(peer.FinalIndex) || peer.mayLackProofAbove(s.FinalIndex) {
 			own, theirs = withoutOrder(own), withoutOrder(theirs)
 		}
 		if !slices.Equal(own, theirs) {
@@ -75,17 +75,17 @@ func (s *screen) agreesWithPeers() error {
 // attestationDelay is how long a voter may take to sign a final position (P15).
 const attestationDelay = 2 * time.Second
 
-// mayLackProof reports whether there are final positions above low up to high, and all of them became final in the last
-// moments before a crash. If the voter crashed, only it can prove those positions to other members.
-func (r *room) mayLackProof(w *world, low, high uint64) bool {
-	for index := low + 1; index <= high; index++ {
-		at := r.finalAt[index]
+// mayLackProofAbove reports whether this device has final positions above low, and got all of them in the last moments before
+// a crash. Only a voter can prove those positions to other members.
+func (s *screen) mayLackProofAbove(low uint64) bool {
+	for index := low + 1; index <= s.FinalIndex; index++ {
+		at := s.model.finalAt[position{s.device, index}]
 		follows := func(crash interval) bool { return at.After(crash.from.Add(-attestationDelay)) && !at.After(crash.to) }
-		if !slices.ContainsFunc(w.crashes, follows) {
+		if !slices.ContainsFunc(s.world.crashes, follows) {
 			return false
 		}
 	}
-	return low < high
+	return low < s.FinalIndex
 }
 
 // withoutOrder removes the positions, and what depends on them, from a result of sharedState.
