@@ -67,7 +67,8 @@ func waitingForReturn(room string, w chat.Waiting) string {
 		return OldVoter(w.Members) + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)
 	}
 	if w.Removed {
-		return RemovedVoters(w.Members) + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room)
+		return RemovedVoters(w.Members) +
+			fmt.Sprintf(" If nobody has, the room's creator can repair that: tertulia rooms recover %.12s", room)
 	}
 	if len(w.Former) > 0 {
 		return PassedVotes(w.Former, w.Members)
@@ -90,9 +91,11 @@ func PassedVotes(former, absent []string) string {
 		"which will be known when " + Returned(absent, 0) + "."
 }
 
-// RemovedVoters explains that nothing becomes final without the votes of the given former members.
+// RemovedVoters explains that nothing becomes final without the votes of the given former members. A former member
+// hands its vote over whenever it meets a member, so this node may not know of that yet.
 func RemovedVoters(members []string) string {
-	return "Nothing becomes final, because the order still needs the vote of a former member: " + List(members) + "."
+	return "Nothing becomes final, because the order still needs the vote of a former member: " + List(members) +
+		", unless a member who is away has taken it over."
 }
 
 // waitingForAnswer names the members who must answer before messages become final.
