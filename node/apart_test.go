@@ -848,3 +848,20 @@ func TestRemovedPersonIsNotToldToWaitForAnApprovalThatNobodyIsAskedFor(t *testin
 		}
 	})
 }
+
+func TestMemberWhoHasDeletedTheRoomIsNotOnlineInIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		bob.workAlone(func() { bob.leaveAndDelete(lobby) })
+		meetBriefly(bob, ana)
+		switchOn(bob, cid)
+		time.Sleep(meetingTime)
+		for _, m := range must(cid.Members(t.Context(), lobby))(t) {
+			if !m.Self && m.State == chat.PeerConnected {
+				t.Errorf("%s is online", m.Title)
+			}
+		}
+	})
+}

@@ -274,6 +274,7 @@ func (n handler) SharedRooms(d ordering.DeviceKey, rooms []ordering.RoomID, name
 		n.rooms.ReconcileAll()
 		n.directs.Wake()
 		n.phones.Wake()
+		n.host.Notify(chat.Changes{Node: true}) // a member is online only in the groups that it shares
 	}
 	if named {
 		n.emitPeerEvent(d, n.rooms.NameOf(d), chat.PeerConnected)

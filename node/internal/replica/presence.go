@@ -148,8 +148,6 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 	for _, x := range m.Receipts {
 		switch {
 		case x.Progress() <= v.Read[roomview.KeyOfReceipt(&x)] || x.Device == p.Host.Device:
-		case v.Former(x.Device):
-			p.Host.Count(ordering.NotMember)
 		case !x.Verify(p.ID):
 			p.Host.Count(ordering.BadSignature)
 		default:

@@ -261,6 +261,11 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 	for _, p := range rp.PeerList() {
 		states[p.PeerID] = p.State
 	}
+	// A connected device that has deleted a group is not online in it. In a direct conversation, it may have yet to join.
+	var unaware map[ordering.DeviceKey]host.Peer
+	if v.Inside() && !v.Private() && !v.Unaccepted() {
+		unaware = rp.host.Connections.Unaware(r.ID)
+	}
 	phones := make(map[ordering.DeviceKey][]*roomview.Phone)
 	for _, p := range v.Phones.List {
 		for _, d := range p.Devices {
@@ -304,6 +309,9 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 		c.State = cmp.Or(states[c.PeerID], chat.PeerJoined)
 		if v.Heard[m.Device] || c.State == chat.PeerSuspected && rp.host.Connections.SeemsOnline(m.Device) {
 			c.State = chat.PeerConnected
+		}
+		if _, lacksRoom := unaware[m.Device]; lacksRoom && !v.Heard[m.Device] {
+			c.State = chat.PeerJoined
 		}
 		if c.Self {
 			c.State = chat.PeerConnected
