@@ -26,6 +26,7 @@ type readState struct {
 	late     string    // ID of the last unread message that set skipped because it was inserted above a visible one
 	lateDue  time.Time // when late can first count as read
 	seen     []string  // the IDs in the last call of MarkSeen
+	joined   bool      // the room was being joined or fetched again when it was last marked
 	answered bool      // the user has sent a message, and the node has not been told of the reading yet
 
 	line   bool   // whether the unread divider is shown
@@ -182,9 +183,10 @@ func (s *Session) markRead(ctx context.Context) bool {
 		// The node reports no unread messages during a join, but a former member may still have some. Whether
 		// they were skipped is decided below, once the join has ended.
 		s.read.skipped = true
+		s.read.joined = true
 		return false
 	}
-	if room.FirstUnread != s.read.late {
+	if room.FirstUnread != s.read.late || s.read.joined {
 		s.checkInsertion(ctx, room.FirstUnread)
 	}
 	isJustInserted := room.FirstUnread != "" && room.FirstUnread == s.read.late && s.Now().Before(s.read.lateDue)
@@ -260,7 +262,9 @@ func (s *Session) markRead(ctx context.Context) bool {
 // checkInsertion keeps the first unread message id unread for a while, if it is an older message that may leave the screen again.
 func (s *Session) checkInsertion(ctx context.Context, id string) {
 	isUnseen, mayMove := s.isInsertedUnseen(ctx, id), s.mayMove(id)
-	if !isUnseen && !mayMove {
+	cameWithJoin := s.read.joined && id != "" // the front end has yet to draw the fetched history
+	s.read.joined = false
+	if !isUnseen && !mayMove && !cameWithJoin {
 		return
 	}
 	wait := minLateShown

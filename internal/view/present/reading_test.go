@@ -338,3 +338,36 @@ func TestDividerAboveABacklogGoesWhenTheMarksOfALinkedDeviceFollow(t *testing.T)
 		}
 	}
 }
+
+func TestMessagesThatARefetchBringsAreReadOnlyIfTheFirstWasVisible(t *testing.T) {
+	const fetched = 12
+	for fitting, want := range map[int]bool{fetched: true, fetched - 1: false} {
+		n, s := watchEnd(t)
+		lookAtEnd := func() {
+			var ids []string
+			for _, m := range n.Messages["a"][len(n.Messages["a"])-fitting:] {
+				ids = append(ids, m.ID)
+			}
+			s.SetInView("a", ids)
+			s.publish(t.Context())
+		}
+		lookAtEnd()
+		n.ChangeRoom("a", func(r *chat.Room) { r.State = chat.Joining })
+		s.Load(t.Context())
+
+		end := len(n.Messages["a"])
+		for i := range fetched {
+			n.Messages["a"] = append(n.Messages["a"], fakenode.Message(end+i, "Dan"))
+		}
+		first := n.Messages["a"][end]
+		n.ChangeRoom("a", func(r *chat.Room) { r.State, r.Unread, r.FirstUnread = chat.Joined, fetched, first.ID })
+		s.Load(t.Context())
+		lookAtEnd()
+		later := s.Now().Add(minLateShown)
+		s.Now = func() time.Time { return later }
+		lookAtEnd()
+		if isMarked := s.read.reported.arrival >= first.Arrival; isMarked != want {
+			t.Errorf("with %d messages on the screen, all are marked as read: %t", fitting, isMarked)
+		}
+	}
+}
