@@ -14,8 +14,8 @@ func TestPhoneAttributesDownloadProgressToHostComputer(t *testing.T) {
 	for want, f := range map[string]chat.File{
 		" · the computer that serves this page has " + lang.FileSize(here) + " so far": {State: chat.FileComing, Arriving: true, Here: here},
 		" · the computer that serves this page could not download it":                  {State: chat.FileFailed, Failure: chat.FileDiskFull},
-		" · waiting for a copy":                                        {State: chat.FileComing},
-		"":                                                                             {State: chat.FileElsewhere},
+		" · waiting for a copy": {State: chat.FileComing},
+		"":                      {State: chat.FileElsewhere},
 	} {
 		f.Size = size
 		if got := (&Screen{Lang: lang}).fileOf(&f).Status; got != lang.FileSize(size)+want {
