@@ -605,3 +605,25 @@ func TestDeviceThatOnlyTookARequestIsNoOutsiderOnceTheGroupIsDeleted(t *testing.
 		}
 	})
 }
+
+func TestRefusedRequestStaysGoneAlthoughALinkedDeviceReceivesItLater(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		request, _ := bob.writeTo("Ana", "oi")
+		desk.untilDirect(request, chat.WaitRequest, "oi")
+		switchOff(desk, bob)
+		desk.workAlone(func() { desk.succeeds(desk.AnswerRequest(t.Context(), request, false)) })
+		meetBriefly(laptop, bob)
+
+		for _, own := range []*rig{desk, laptop} {
+			switchOn(own, bob)
+			time.Sleep(meetingTime)
+			if rooms := must(own.Rooms(t.Context()))(t); len(rooms) != 1 {
+				t.Errorf("%s lists %d rooms", own.NodeID(), len(rooms))
+			}
+			switchOff(own, bob)
+		}
+	})
+}

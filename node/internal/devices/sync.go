@@ -85,7 +85,7 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	ds.people.ObserveName(b, now)
 	for _, r := range ds.rooms.All() {
 		if v := r.View(); isStaying(v) {
-			b.Observe(people.ChoiceOf(people.ChoiceRoom, r.ID), people.Chosen, now)
+			b.Observe(people.ChoiceOf(people.ChoiceRoom, r.ID), people.Chosen, chosenAt(v, now))
 			// Timed mutes are not synchronized. Another device would stay muted while this one is off.
 			if s := v.Room.Settings; s.MutedUntil == 0 {
 				b.Observe(people.ChoiceOf(people.ChoiceNotify, r.ID), string(s.Notify), now)
@@ -101,6 +101,15 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	observeAll(b, people.ChoiceVerified, verified, now)
 	observeAll(b, people.ChoiceBlocked, ds.people.Blocks.All(), now)
 	observeAll(b, people.ChoiceMailbox, ds.node.MailboxFacts(), now)
+}
+
+// chosenAt returns the date of the person's choice to be in a room. Receiving a request for a direct conversation is no choice,
+// so it is dated before any refusal on a linked device.
+func chosenAt(v *roomview.View, now time.Time) time.Time {
+	if v.Pair.Kind == chat.Direct && !v.Pair.Agreed {
+		return time.UnixMilli(1)
+	}
+	return now
 }
 
 func chosenIf(isChosen bool) string {
