@@ -281,3 +281,22 @@ func TestDeviceThatTheRemoverDidNotKnowSaysThatItsOwnerWasRemoved(t *testing.T) 
 		laptop.untilShown(ana.tell("welcome back"))
 	})
 }
+
+func TestRemovedDeviceIsToldByAMemberWhomItKnowsAsGone(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		bob.workAlone(func() { bob.succeeds(bob.LeaveRoom(t.Context(), lobby)) })
+		meetBriefly(bob, cid)
+		switchOn(ana, bob)
+		time.Sleep(meetingTime)
+		bob.join(ana.invite(chat.InviteOptions{})) // at once, although Ana has served him nothing for minutes
+		ana.expel(cid, bob)
+		switchOff(ana, bob)
+
+		switchOn(bob, cid)
+		time.Sleep(meetingTime)
+		cid.wantState(chat.Joined, chat.WaitRemoved)
+	})
+}

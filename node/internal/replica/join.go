@@ -441,7 +441,7 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 		}
 		j.views.publish()
 		j.Siblings.MembersChanged()
-		j.sharing.reconcile()
+		j.sharing.reconnect(via)
 		return nil
 	})
 	if err != nil {

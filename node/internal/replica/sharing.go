@@ -73,6 +73,15 @@ func (sh *sharing) reconcile() {
 	sh.strangers.pushReadmissions(sh.View())
 }
 
+// reconnect is like reconcile, and makes the core start afresh with d. A former member that d has served nothing for a while
+// would otherwise wait minutes before its next fetch.
+func (sh *sharing) reconnect(d ordering.DeviceKey) {
+	if _, isConnected := sh.peers[d]; isConnected && sh.state.core.Graph().EverWent(sh.Host.Device) {
+		sh.peers[d] = 0 // no session has this number
+	}
+	sh.reconcile()
+}
+
 func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
 	if sh.View().Bars(d) || sh.isIsolated() {
 		return false

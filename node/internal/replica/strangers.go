@@ -64,7 +64,10 @@ func (s *strangers) introduce() {
 	}
 	var to []ordering.DeviceKey
 	for d, p := range s.Host.Connections.Unaware(s.ID) {
-		if g.Keeps(d) && s.introduced[d] != p.Session {
+		_, isRemoved := g.Removal(d)
+		// A removed device takes its removal only from a member. It is not told of newcomers, unless its vote is needed.
+		mustBeTold := isRemoved && isInside && (g.EverWent(s.Host.Device) || s.state.core.HasSeat(d))
+		if (g.Keeps(d) || mustBeTold) && s.introduced[d] != p.Session {
 			s.introduced[d] = p.Session
 			to = append(to, d)
 		}
