@@ -41,7 +41,8 @@ func (v *View) IsAdmin(d ordering.DeviceKey) bool {
 
 // Admins returns the administrators' display names, most senior first.
 func (v *View) Admins() (titles []string) {
-	admins := slices.DeleteFunc(slices.Clone(v.Members), func(m dag.Member) bool { return m.Admin == 0 })
+	isOrdinaryOrGone := func(m dag.Member) bool { return m.Admin == 0 || v.HasDeparted(m.Device) }
+	admins := slices.DeleteFunc(slices.Clone(v.Members), isOrdinaryOrGone)
 	slices.SortFunc(admins, func(a, b dag.Member) int { return cmp.Compare(a.Admin, b.Admin) })
 	for _, m := range admins {
 		if title := v.Titles[v.FirstOf(m.Device)]; !slices.Contains(titles, title) {

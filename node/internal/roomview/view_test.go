@@ -275,3 +275,14 @@ func TestReplicaWithOutdatedVotersWaitsForAllAbsentMembers(t *testing.T) {
 		t.Errorf("with outdated voters: %v", absent)
 	}
 }
+
+func TestAdministratorWhoHasLeftOnAnotherDeviceIsNotNamed(t *testing.T) {
+	olga, bruno := ordering.DeviceKey{1}, ordering.DeviceKey{2}
+	v := &View{}
+	v.Members = []dag.Member{{Device: olga, Admin: 1}, {Device: bruno, Admin: 2}}
+	v.Titles = map[ordering.DeviceKey]string{olga: "Olga", bruno: "Bruno"}
+	v.Departures = map[ordering.DeviceKey]uint64{bruno: 7}
+	if got := v.Admins(); !slices.Equal(got, []string{"Olga"}) {
+		t.Errorf("the administrators are %q", got)
+	}
+}
