@@ -227,6 +227,7 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 func (n *Node) leave(r *replica.Room) error {
 	ctx := n.host.Ctx // leaving takes several steps, which must finish even if the caller does not wait
 	inside := r.View().Inside()
+	hasNoCopy := r.View().Entries == 0
 	leaving := r.View().DevicesWith(n.host.Device)
 	if inside {
 		if err := n.usher.LowerHands(ctx, r, leaving, n.Send); err != nil {
@@ -238,6 +239,9 @@ func (n *Node) leave(r *replica.Room) error {
 	n.membersChanged()
 	if err == nil && inside {
 		err = n.devices.Left(ctx, r.ID)
+	}
+	if err == nil && hasNoCopy && r.HasPendingLeave() { // the device may fetch the history, but only in order to leave
+		err = r.PostponeDeletion(ctx, n.host.Now().Add(maxPostponement))
 	}
 	return err
 }

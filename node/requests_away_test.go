@@ -473,3 +473,23 @@ func TestAcceptedDirectConversationFollowsARenameInTheGroup(t *testing.T) {
 		ana.until("the title is the same after a restart", func() bool { return ana.state(room).Name == "Bert" })
 	})
 }
+
+func TestNewcomerThatCancelledAfterItsAdmissionKeepsNothing(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, _ := askedAtBob(t, chat.InviteOptions{})
+		meetBriefly(bob, ana)
+		ana.workAlone(ana.acceptsCarla)
+		var room string
+		carla.workAlone(func() {
+			room = carla.state(lobby).ID
+			carla.succeeds(carla.LeaveRoom(t.Context(), lobby))
+		})
+		switchOn(ana, carla)
+		ana.sendsVideo()
+		time.Sleep(meetingTime)
+		ana.wantMembers(2)
+		carla.wantRoomOnDisk(room, false)
+		carla.wantCarried(0)
+	})
+}

@@ -176,7 +176,7 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 func (c *Cache) acceptsFrom(v *roomview.View, author ordering.DeviceKey) bool {
 	awaitsConsent := v.Pair.Kind == chat.Direct && !v.Pair.Agreed
 	owner, _ := v.Authors.Owner(author)
-	return !awaitsConsent && !c.people.Blocks.Has(owner.Person)
+	return !awaitsConsent && !v.Leaving && !c.people.Blocks.Has(owner.Person)
 }
 
 // FetchWaiting starts, in the background, the automatic downloads of a room's recent files. It is called when a
