@@ -49,9 +49,13 @@ func (s *session) tellUndelivered() {
 		hasReaders := r.Members > 1 && r.Kind != chat.Notes || r.Kind == chat.Direct
 		alone := r.Online <= 1 && r.PhonesHere == 0
 		if hasReaders && alone && !slices.ContainsFunc(r.Mailboxes, takes) {
+			what := "message"
+			if !r.Last.Mine || delivered {
+				what = "change"
+			}
 			s.print.status(
-				"Nobody else has received your last message in " + r.Name + " yet. " +
-					"Leave the node running: it sends the message when somebody is online.")
+				"Nobody else has received your last " + what + " in " + r.Name + " yet. " +
+					"Leave the node running: it sends the " + what + " when somebody is online.")
 		}
 	}
 }

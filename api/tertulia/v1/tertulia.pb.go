@@ -232,7 +232,7 @@ type Message struct {
 	Tag string `protobuf:"bytes,28,opt,name=tag,proto3" json:"tag,omitempty"`
 	// The author has edited the message. Info returns the earlier versions.
 	Edited bool `protobuf:"varint,29,opt,name=edited,proto3" json:"edited,omitempty"`
-	// No other member or mailbox has the newest edit. Set only for the caller's own messages.
+	// No other member or mailbox has the newest edit, or the deletion. Set only for the caller's own messages.
 	EditUndelivered bool `protobuf:"varint,51,opt,name=edit_undelivered,json=editUndelivered,proto3" json:"edit_undelivered,omitempty"`
 	// Who deleted the message for everybody; absent unless it was deleted.
 	DeletedBy *Person     `protobuf:"bytes,30,opt,name=deleted_by,json=deletedBy,proto3" json:"deleted_by,omitempty"`

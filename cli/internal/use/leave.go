@@ -94,6 +94,9 @@ func warnUndelivered(env command.Env, view *chat.View, id string) {
 	case ok && room.UndeliveredFiles > 0:
 		env.Tell(fmt.Sprintf("Nobody has received a file that you sent in %s yet.", room.Name),
 			"This node passes the file on the next time that it is online together with a member.")
+	case ok && (room.UndeliveredChange || !room.Last.Kind.Said()):
+		env.Tell(fmt.Sprintf("Nobody has received your last change in %s yet.", room.Name),
+			"This node passes it on, with any other messages, the next time that it is online together with a member.")
 	case ok:
 		env.Tell(fmt.Sprintf("Nobody has received your last message in %s yet.", room.Name),
 			"This node passes the message on the next time that it is online together with a member.")

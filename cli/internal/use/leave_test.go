@@ -99,3 +99,20 @@ func TestRoomsLeaveSucceedsAndSaysSoIfTheDeletionIsPostponed(t *testing.T) {
 		t.Errorf("exits %d, tells %q", code, told)
 	}
 }
+
+// promotedAlone is a node whose last change, a promotion, has reached nobody.
+type promotedAlone struct{ *apitest.Node }
+
+func (n promotedAlone) View(ctx context.Context) (chat.View, error) {
+	room, err := n.Node.Room(ctx, "lobby")
+	room.Members = 2
+	room.UndeliveredChange = true
+	return chat.View{Rooms: []chat.Room{room}}, err
+}
+
+func TestLeavingDoesNotCallAnUndeliveredPromotionAMessage(t *testing.T) {
+	_, _, told := commands.Ask(t, promotedAlone{apitest.New()}, "rooms", "leave", "lobby")
+	if !strings.Contains(told, "your last change") {
+		t.Errorf("the command tells %q", told)
+	}
+}

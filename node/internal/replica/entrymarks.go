@@ -150,6 +150,15 @@ func (p *presence) noteOwnEntries(now time.Time) (retry bool) {
 	return false
 }
 
+// signOwnMarks signs the marks of the node's own person without waiting for a round. A device that has left signs none.
+func (p *presence) signOwnMarks() {
+	if own, ok := p.People.Profile(); ok {
+		now := p.Host.Now()
+		p.noteRead(now, own.Key, own.Name)
+		p.noteSeenEntries(now, own.Key, own.Name)
+	}
+}
+
 // applyRemoteEntries marks the lines as read that a local person's entry marks from other nodes name. It reports
 // whether it must be called in the next round.
 func (p *presence) applyRemoteEntries() (retry bool) {

@@ -31,6 +31,9 @@ func (r *Room) Resign(ctx context.Context) error {
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
 			return err
 		}
+		if err := r.calls.post(ctx, r.presence.signOwnMarks); err != nil {
+			return err
+		}
 		entries := r.outbox.leftLines()
 		entries = append(entries, PlainEntry(ordering.KindLeave, nil, nil))
 		if err := r.WriteAndWait(ctx, entries...); err != nil {
