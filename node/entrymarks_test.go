@@ -411,3 +411,23 @@ func TestInfoCountsAReaderAsAHolderAfterARestart(t *testing.T) {
 		})
 	})
 }
+
+func TestReaderWhomTheSenderNeverMetCountsAsReceiver(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		_, ben, cai, dan, _ := absentRoom(t)
+		switchOn(ben, cai)
+		id := cai.tell("lunch?")
+		ben.markRead(ben.untilShown(id))
+		switchOff(cai)
+		switchOn(dan)
+		dan.markRead(dan.untilShown(id))
+		ben.untilReadBy(id, "Ben", "Dan")
+		switchOff(dan)
+		switchOn(cai)
+		cai.untilReadBy(id, "Ben", "Dan")
+		if got := cai.shown(id).Received; got != 3 {
+			t.Errorf("%d members have the message, want the sender and its two readers", got)
+		}
+	})
+}

@@ -107,6 +107,10 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 	if elsewhere {
 		m.Received = max(m.Received, 2)
 	}
+	// Read receipts are stored and relayed, so they cover members that this node has not met since its start.
+	if m.Received <= len(v.Readers) {
+		m.Received = max(m.Received, 1+v.MembersWhoRead(m))
+	}
 	if m.AwaitsReader() {
 		m.Received = 1
 	}

@@ -49,6 +49,27 @@ func ReadersOf(v *View, m chat.Message) []chat.Person {
 	return list
 }
 
+// MembersWhoRead returns how many of the room's people have read a message, its sender excepted. Phone users and former
+// members do not count.
+func (v *View) MembersWhoRead(m *chat.Message) (count int) {
+	readers := make(map[ordering.PersonKey]bool)
+	for i := range v.Readers {
+		if x := &v.Readers[i]; m.WasReadBy(&x.Reader) {
+			readers[x.Key] = true
+		}
+	}
+	if len(readers) == 0 {
+		return 0
+	}
+	for d := range v.Member {
+		if owner, known := v.Authors.Owner(d); known && readers[owner.Person] && !v.HasDeparted(d) {
+			delete(readers, owner.Person) // the person may have several devices
+			count++
+		}
+	}
+	return count
+}
+
 // name updates x with the person's current name and tag. It returns false for a removed phone user.
 func (v *View) name(x *Reader) bool {
 	if p := v.Phones.Find(x.Key); p != nil {
