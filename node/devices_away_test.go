@@ -531,6 +531,51 @@ func TestAdminIsWarnedIfAnOlderRemovalUndoesAReturn(t *testing.T) {
 	})
 }
 
+func TestMemberWhomTwoAdministratorsRemovedReturnsThroughTheFirst(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		desk.expel(bob, bob)
+		switchOff(desk, bob)
+		laptop.workAlone(func() {
+			laptop.tell("bye") // Bob lacks the past of this removal
+			laptop.expel(bob)
+		})
+		meetBriefly(laptop, bob)
+
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		bob.join(desk.invite(chat.InviteOptions{}))
+		desk.untilShown(bob.tell("back"))
+		switchOff(bob)
+		switchOn(bob)
+		desk.untilShown(bob.tell("still here"))
+	})
+}
+
+func TestMemberWhoWasOnlyShownItsRemovalReturnsWithoutAPause(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		for _, admin := range []*rig{desk, laptop} {
+			admin.workAlone(func() {
+				admin.tell("bye") // Bob lacks the past of the removal
+				admin.expel(bob)
+			})
+			meetBriefly(admin, bob)
+		}
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		began := time.Now()
+		bob.join(desk.invite(chat.InviteOptions{}))
+		if took := time.Since(began); took > 5*time.Second {
+			t.Errorf("the return took %v", took)
+		}
+	})
+}
+
 func TestLinkedDeviceThatLacksTheGroupRaisesNoAlarmAboutARequest(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -43,7 +43,7 @@ func (n *Node) membersChanged() {
 	n.peerConfigApplied = n.peerConfigVersion.Load()
 	n.host.Unlinked.Set(n.rooms.UnlinkedDevices())
 	addrs := map[ordering.DeviceKey][]string{} // mailbox addresses last passed to Remember
-	// sharers has the connected peers and all mailboxes, whose addresses are relayed even while they are
+	// sharers has the connected peers, and other devices whose addresses are relayed even while they are
 	// offline.
 	sharers := map[ordering.DeviceKey]bool{}
 	topics := map[ordering.RoomID][]ordering.DeviceKey{}
@@ -63,6 +63,9 @@ func (n *Node) membersChanged() {
 			}
 		}
 		if v.Meta.State != string(chat.Joined) && v.Meta.State != string(chat.Joining) {
+			for d := range v.Member { // a member that fetches from this device needs the addresses of the newcomers
+				sharers[d] = true
+			}
 			continue
 		}
 		present := slices.Collect(maps.Keys(v.Member))

@@ -151,9 +151,6 @@ func (r *records) hold(d ordering.DeviceKey) {
 // learnAll stores the records that a member forwarded. A non-member's record is not used until that device
 // becomes a member.
 func (r *records) learnAll(from ordering.DeviceKey, envelopes [][]byte) {
-	if !r.peers.isMember(from) {
-		return // spend no signature checks on non-members
-	}
 	for _, b := range envelopes {
 		if r.holds(b) {
 			continue // already verified

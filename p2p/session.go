@@ -37,6 +37,7 @@ type session struct {
 	device   ordering.DeviceKey
 	link     *link // set by [connManager.claim]
 	opened   bool  // this side opened the stream
+	byMember bool  // the peer was a member when the session began
 	out      *outbox.Queue
 	ctx      context.Context
 	cancel   context.CancelFunc
@@ -95,6 +96,7 @@ func (k *connManager) newSession(d ordering.DeviceKey, stream network.Stream, op
 		k:        k,
 		device:   d,
 		opened:   opened,
+		byMember: k.peers.isMember(d),
 		out:      outbox.New(),
 		ctx:      ctx,
 		cancel:   cancel,
@@ -282,7 +284,11 @@ func (s *session) handleFrame(f wire.Frame) error {
 		s.callHandlerFromReader(func(h Handler) { h.Message(s.device, f.Room, f.Msg) })
 	case *wire.PeerRecords:
 		s.note((*election.Detector).Alive)
-		s.k.records.learnAll(s.device, f.Envelopes)
+		// Spend no signature checks on a non-member. A peer whose departure has just arrived is an exception, because
+		// its entries may have brought new members.
+		if s.byMember || s.k.peers.isMember(s.device) {
+			s.k.records.learnAll(s.device, f.Envelopes)
+		}
 	default:
 		return misplaced(f)
 	}

@@ -399,7 +399,7 @@ func (c *Core) Health(now time.Time, diskOK, draining bool) {
 // ShowRemoval reports an entry that removes the local device but cannot be added to the graph, because peers
 // no longer serve us its dependencies. The caller must have checked that its author was authorized. The
 // replica then acts as a former member and gives up leadership (B13), until the graph has the entry and takes
-// precedence.
+// precedence. The zero Ref withdraws the report.
 func (c *Core) ShowRemoval(now time.Time, removal ordering.Ref) {
 	c.now = now
 	if !c.cfg.mutantIgnoreRemoval() {

@@ -226,6 +226,8 @@ func RoomWaiting(r *chat.Room) string {
 		return text + "Your last message has been delivered."
 	case r.Waiting.Removed:
 		return text + "You no longer share a room, so your request may never arrive."
+	case hasMessage && r.Last.File != nil && r.Online > 1:
+		return text + "Your file is downloaded after that."
 	case len(names) == 0 && hasMessage && r.Online > 1:
 		return text + "Your last message has not been delivered, although you are both online. " +
 			"If a request from another computer of yours has arrived first, that one must be accepted. " + refusalRule

@@ -26,8 +26,9 @@ func TestPendingDirectRequestTextSaysWhereMessagesAreDelivered(t *testing.T) {
 	for want, r := range map[string]chat.Room{
 		"What you write goes to the mailbox pi.":                        {Online: 1, Mailboxes: online},
 		"What you write goes to the mailbox pi once it can be reached.": {Online: 1, Mailboxes: away},
-		refused:                {Online: 2, Last: &chat.Message{Kind: chat.KindText}},
-		"You are both online.": {Online: 2, Mailboxes: away},
+		"Your file is downloaded after that.":                           {Online: 2, Last: &chat.Message{Kind: chat.KindText, File: &chat.File{}}},
+		refused:                                                         {Online: 2, Last: &chat.Message{Kind: chat.KindText}},
+		"You are both online.":                                          {Online: 2, Mailboxes: away},
 	} {
 		r.Waiting = chat.Waiting{Reason: chat.WaitConsent, Members: []string{"Cy"}}
 		if got := RoomWaiting(&r); got != "Cy has not accepted yet. "+want {

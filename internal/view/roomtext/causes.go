@@ -105,6 +105,8 @@ func uploadText(lang locale.Language, w chat.Warning, r *chat.Room) string {
 	switch {
 	case slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full == "" }):
 		text, voice = phrase.MailboxUpload, phrase.UploadVoiceMailbox
+	case r.Waiting.Reason == chat.WaitConsent && r.With.Name != "":
+		text, voice = phrase.UploadUnaccepted, phrase.UploadUnaccepted
 	case r.Kind == chat.Direct && r.With.Name != "":
 		text, voice = phrase.UploadDirect, phrase.UploadVoiceDirect
 	}

@@ -21,6 +21,8 @@ func TestTheBannerOfAnUploadNamesAVoiceMessageAndTheOtherPerson(t *testing.T) {
 	group := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2}
 	direct, mailed := group, group
 	direct.Kind, direct.With.Name, mailed.Mailboxes = chat.Direct, "Noam", []chat.Mailbox{{Online: true}}
+	requested := direct
+	requested.Waiting = chat.Waiting{Reason: chat.WaitConsent, Members: []string{"Noam"}}
 	for _, c := range []struct {
 		room     chat.Room
 		duration time.Duration
@@ -29,6 +31,7 @@ func TestTheBannerOfAnUploadNamesAVoiceMessageAndTheOtherPerson(t *testing.T) {
 		{group, time.Second, "No other member has downloaded your voice message yet."},
 		{direct, time.Second, "Noam has not downloaded your voice message yet."},
 		{direct, 0, "Noam has not downloaded a.ogg yet."},
+		{requested, 0, "Noam has not accepted the conversation yet. Your file is downloaded after that."},
 		{mailed, time.Second, "Your voice message is still being sent."},
 	} {
 		v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a", File: "a.ogg", Time: c.duration}}}

@@ -293,6 +293,7 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 // welcomes the device without writing an Admit entry.
 func (j *joining) lacksRemoval(ctx context.Context, heads ordering.Vector) bool {
 	lacks, _ := ask(ctx, j.calls, func() bool { // false if the room is stopping
+		j.strangers.forgetRemovalIfReadmitted()
 		removal, isRemoved := j.state.knownRemoval()
 		return isRemoved && heads[removal.Origin] < removal.Seq
 	})

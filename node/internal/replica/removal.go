@@ -163,6 +163,31 @@ func (s *strangers) learnRemoval(v ordering.Verified) bool {
 	return true
 }
 
+// forgetRemovalIfReadmitted forgets a removal that is not in the graph, if an administrator has just readmitted this device
+// after another removal. The device would otherwise wait for an entry that may never reach that administrator. If the entry
+// does arrive, it removes the device again.
+func (s *strangers) forgetRemovalIfReadmitted() {
+	g, self := s.state.core.Graph(), s.state.self
+	if s.state.keepsRoom() || !g.IsMember(self.Device) {
+		return
+	}
+	admit := g.NewestAdmission(self.Device)
+	isReadmission := g.EverWent(self.Device) && g.IsAdmin(admit.Origin.Device)
+	hasWrittenSince := g.UnawareOf(admit)[self] < g.Have()[self]
+	if !isReadmission || hasWrittenSince {
+		return
+	}
+	w := &storage.Write{Room: s.ID, Put: map[string][]byte{host.SettingRemoval + s.ID.String(): nil}}
+	if err := s.Host.Store.Commit(context.WithoutCancel(s.state.ctx), w); err != nil {
+		s.Log.Warn("could not store that this device was readmitted", "err", err)
+		return
+	}
+	s.state.removal = ordering.Ref{}
+	s.unlinked = false
+	s.removerName = ""
+	s.state.core.ShowRemoval(s.Host.Now(), s.state.removal)
+}
+
 // setRemoval records e as the removal of this device that is not in the graph.
 func (s *strangers) setRemoval(e *ordering.Entry) {
 	decision, _ := entrytext.DecisionIn(e)

@@ -76,7 +76,8 @@ func (sh *sharing) reconcile() {
 // reconnect is like reconcile, and makes the core start afresh with d. A former member that d has served nothing for a while
 // would otherwise wait minutes before its next fetch.
 func (sh *sharing) reconnect(d ordering.DeviceKey) {
-	if _, isConnected := sh.peers[d]; isConnected && sh.state.core.Graph().EverWent(sh.Host.Device) {
+	hasGone := sh.state.isRemoved() || sh.state.core.Graph().EverWent(sh.Host.Device)
+	if _, isConnected := sh.peers[d]; isConnected && hasGone {
 		sh.peers[d] = 0 // no session has this number
 	}
 	sh.reconcile()

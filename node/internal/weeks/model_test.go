@@ -53,11 +53,9 @@ type room struct {
 	membershipChanges map[string]int           // how often each person was approved or removed, was invited, or has left
 	knownToLeaver     map[*device]set[*device] // the members that a device listed when its owner left there
 
-	// addressed has the pairs of a device and another that it has listed while it was connected to a member, who could pass the address on.
-	addressed set[[2]*device]
 	admitters map[*device]*device // the device by which each one was last admitted
 
-	removals     map[string]int // how often each person was removed
+	removals     map[string]int // how often a device of each person was removed
 	pastRemovals set[string]    // the ids of the lines that removed somebody who was invited again afterwards
 
 	phoneJoinedAt map[*device]time.Time // when each device's phone user joined, or joined again after a restore

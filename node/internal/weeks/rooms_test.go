@@ -47,7 +47,6 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		membershipChanges: map[string]int{},
 		knownToLeaver:     map[*device]set[*device]{},
 
-		addressed: set[[2]*device]{},
 		admitters: map[*device]*device{},
 
 		removals:     map[string]int{},
@@ -162,8 +161,9 @@ func (w *world) remove(s step) bool {
 		in.model.strays[d] = in.model.strays[d] || !in.lists(d)
 	}
 	w.must(in.device.node.RemoveMember(w.ctx, in.ID, in.members[first].PeerID))
-	in.model.recordMembership("removing "+person, in.device, person, filter(w.devicesOf(person), in.lists))
-	in.model.removals[person]++
+	removed := filter(w.devicesOf(person), in.lists)
+	in.model.recordMembership("removing "+person, in.device, person, removed)
+	in.model.removals[person] += len(removed)
 	w.renewBackup(in.device)
 	return true
 }

@@ -79,7 +79,6 @@ func (w *world) readScreens(d *device, changes chat.Changes) {
 		w.must(err)
 		d.screens[r] = s
 		s.recordSightings()
-		s.recordAddresses()
 	}
 }
 

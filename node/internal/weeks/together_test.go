@@ -23,22 +23,9 @@ func (w *world) compare(step) bool {
 }
 
 // canFind reports whether a device must connect to another one in its room. The stories have no mDNS, so a device
-// without the internet search finds only the members whose addresses it has. Somebody who has left passes on entries, but no
-// addresses.
+// without the internet search finds only the members that it lists.
 func (s *screen) canFind(d *device) bool {
-	hasAddress := s.lists(d) && s.model.addressed[[2]*device{s.device, d}]
-	return s.device.reaches(d) && (s.world.dht != nil || hasAddress)
-}
-
-// recordAddresses notes the addresses that this device must have got by now.
-func (s *screen) recordAddresses() {
-	isOtherMember := func(d *device) bool { return d != s.device && s.model.members[d.person] && s.showsOnline(d) }
-	if !slices.ContainsFunc(s.world.computers(), isOtherMember) {
-		return
-	}
-	for _, d := range filter(s.world.devices, s.lists) {
-		s.model.addressed[[2]*device{s.device, d}] = true
-	}
+	return s.device.reaches(d) && (s.world.dht != nil || s.lists(d))
 }
 
 func (s *screen) connects() error {
@@ -76,12 +63,15 @@ func (s *screen) agreesWithPeers() error {
 const attestationDelay = 2 * time.Second
 
 // mayLackProofAbove reports whether this device has final positions above low, and got all of them in the last moments before
-// a crash. Only a voter can prove those positions to other members.
+// a crash, or from a linked device that did. Only a voter can prove those positions to other members.
 func (s *screen) mayLackProofAbove(low uint64) bool {
 	for index := low + 1; index <= s.FinalIndex; index++ {
-		at := s.model.finalAt[position{s.device, index}]
-		follows := func(crash interval) bool { return at.After(crash.from.Add(-attestationDelay)) && !at.After(crash.to) }
-		if !slices.ContainsFunc(s.world.crashes, follows) {
+		gotBeforeCrash := func(d *device) bool {
+			at := s.model.finalAt[position{d, index}]
+			follows := func(crash interval) bool { return at.After(crash.from.Add(-attestationDelay)) && !at.After(crash.to) }
+			return slices.ContainsFunc(s.world.crashes, follows)
+		}
+		if !slices.ContainsFunc(s.world.devicesOf(s.device.person), gotBeforeCrash) {
 			return false
 		}
 	}
