@@ -129,6 +129,20 @@ func TestForgedResultReadsStillOpenForOpenCardAndIsBlankWithoutCard(t *testing.T
 	})
 }
 
+func TestPostedResultThatDiffersFromAProvisionalCountDoesNotPassForFinal(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, _, _, _, _ := absentRoom(t)
+		switchOn(ana)
+		id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: new(roofDecision())}))(t).ID
+		closing := chat.Draft{Room: lobby, Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoClose}}
+		must(ana.Send(t.Context(), closing))(t)
+		if m := ana.untilShown(ana.forgesResult(id)); !strings.Contains(m.Text, "Provisional") {
+			t.Errorf("the result reads %q", m.Text)
+		}
+	})
+}
+
 func TestAResultIsDeletedAndErasedWithItsPoll(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

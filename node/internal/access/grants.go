@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/node/internal/host"
 	"tertulia/storage"
 )
@@ -28,7 +29,7 @@ const (
 // Grants stores the node's attach links and tokens. See [chat.Grant].
 type Grants struct {
 	store    *storage.Store
-	changing sync.Mutex             // serializes writes; held across the commit
+	changing longlock.Mutex         // serializes writes; held across the commit
 	mu       sync.Mutex             // guards open
 	open     map[string]storedGrant // keyed by the hash of the secret
 }

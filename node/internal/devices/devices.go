@@ -12,7 +12,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -52,7 +51,7 @@ type Devices struct {
 	expelling longlock.Mutex // held while removals are written, so that each is written once
 	noting    longlock.Mutex // held while the facts that a linked device knows are updated
 
-	Mu   sync.Mutex // guards Code and edits of the book; held across the commit
+	Mu   longlock.Mutex // guards Code and edits of the book; held across the commit
 	Code linkCode
 
 	linking atomic.Pointer[invite.Device] // the code with which this device is asking to be linked, or nil

@@ -199,7 +199,6 @@ func (c *Cache) FetchWaiting(r *replica.Room) {
 
 // Resume restarts the downloads that were unfinished at shutdown, and deletes files that no message refers to.
 func (c *Cache) Resume(ctx context.Context) {
-	c.Deliveries.since() // persists the time of the first startup
 	if err := c.Drop(ctx, c.Store.Found); err != nil && ctx.Err() == nil {
 		c.host.Log.Warn("could not delete files that no message names", "err", err)
 	}

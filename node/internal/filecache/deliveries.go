@@ -42,8 +42,8 @@ type Deliveries struct {
 	store   *files.Store
 	holders holders
 	prober  prober
-	since   func() time.Time // when this data directory began to record holders
-	mailed  sync.Map         // by room and mailbox: the set of files that the mailbox has reported as complete
+	since   time.Time // when this data directory began to record holders
+	mailed  sync.Map  // by room and mailbox: the set of files that the mailbox has reported as complete
 
 	isDeleted func(context.Context, *replica.Room, *storage.Row) bool // see [Cache.IsDeleted]
 
@@ -70,22 +70,25 @@ func newDeliveries(h *host.Host, linked *people.Linked, rooms *registry.Registry
 		rooms:   rooms,
 		store:   store,
 		holders: holders{store: h.Store},
+		since:   holdersSince(h),
 		sent:    make(map[ordering.RoomID][]sentFile),
 	}
 	ds.prober = prober{host: h, has: ds.askPeer, confirmed: ds.Confirm, queues: make(map[ordering.DeviceKey]*probeQueue)}
-	started := h.Now().UnixMilli()
-	ds.since = sync.OnceValue(func() time.Time {
-		ctx := context.Background()
-		stored, err := h.Store.Get(ctx, host.SettingHoldersSince)
-		if ms, invalid := strconv.ParseInt(string(stored), 10, 64); invalid == nil {
-			return time.UnixMilli(ms)
-		}
-		if err == nil {
-			_ = h.Store.Put(ctx, host.SettingHoldersSince, strconv.AppendInt(nil, started, 10)) // the next start tries again
-		}
-		return time.UnixMilli(started)
-	})
 	return ds
+}
+
+// holdersSince returns when this data directory began to record holders. The first start stores that time.
+func holdersSince(h *host.Host) time.Time {
+	ctx := context.Background()
+	stored, err := h.Store.Get(ctx, host.SettingHoldersSince)
+	if ms, invalid := strconv.ParseInt(string(stored), 10, 64); invalid == nil {
+		return time.UnixMilli(ms)
+	}
+	started := h.Now().UnixMilli()
+	if err == nil {
+		_ = h.Store.Put(ctx, host.SettingHoldersSince, strconv.AppendInt(nil, started, 10)) // the next start tries again
+	}
+	return time.UnixMilli(started)
 }
 
 // sentFileOf reports whether the holders of a message's file are tracked. Earlier versions recorded no holders. Of the
@@ -95,7 +98,7 @@ func (ds *Deliveries) sentFileOf(id ordering.EntryID, wallMS int64, f *ordering.
 		return sentFile{}, false
 	}
 	written := entrytext.WrittenAt(wallMS)
-	since := ds.since()
+	since := ds.since
 	if f.Size >= chat.DefaultFetchBelow {
 		since = since.Add(-DeliveryPeriod)
 	}

@@ -19,6 +19,7 @@ import (
 // The posted text exists for version 0.2.0, which shows it. Search matches the card and that text, but not the
 // translated count.
 func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message, id string) {
+	posted := m.Text
 	m.Text = ""
 	m.File, m.Album = nil, ""
 	m.Forwarded = ""
@@ -44,7 +45,9 @@ func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message
 		return
 	}
 	m.Result, m.Text = &c, card.Result(&c)
-	if !c.Closed || m.State == chat.Final && c.State != chat.Final { // the short form would pass for a final result
+	// A result often arrives just before its close becomes final here. It is then believable if both counts agree.
+	isBelievable := c.State == chat.Final || m.State != chat.Final && m.Text == posted
+	if !c.Closed || !isBelievable { // the short form would pass for a final result
 		m.Text = card.Report(&c, c.Language)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/internal/wallclock"
 	"tertulia/node/internal/timerclock"
 	"tertulia/node/signature"
@@ -38,7 +39,7 @@ type Host struct {
 	TimerClock  *timerclock.Clock
 
 	Instance atomic.Pointer[ordering.Instance] // current instance ID of the data directory
-	Renewing sync.Mutex                        // held while Instance is replaced or used to create a room
+	Renewing longlock.Mutex                    // held while Instance is replaced or used to create a room
 	Draining atomic.Bool                       // the node is about to stop
 
 	internet internetChoice

@@ -3,15 +3,15 @@ package host
 import (
 	"context"
 	"strconv"
-	"sync"
 	"sync/atomic"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 )
 
 // internetChoice is the user's decision whether the node may use the public DHT.
 type internetChoice struct {
-	changing sync.Mutex           // keeps the stored answer and the network in step
+	changing longlock.Mutex       // keeps the stored answer and the network in step
 	answer   atomic.Pointer[bool] // nil until the user has decided
 }
 

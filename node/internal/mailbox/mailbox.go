@@ -16,6 +16,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
@@ -36,7 +37,8 @@ type Mailbox struct {
 	// OnNews is called on a member's node when a mailbox reports that its status for a room has changed.
 	OnNews func(ordering.DeviceKey, ordering.RoomID)
 
-	lettersMu sync.Mutex // serializes changes to the stored letters
+	lettersMu longlock.Mutex // serializes changes to the stored letters
+	asking    longlock.Mutex // makes checking the limits of direct requests and opening the room atomic
 
 	mu     sync.Mutex
 	limits chat.MailboxLimits // for rooms without overrides; zero fields mean the defaults

@@ -5,7 +5,6 @@ import (
 	"crypto/ed25519"
 	"encoding/hex"
 	"slices"
-	"sync"
 
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
@@ -100,16 +99,13 @@ func (m *Mailbox) askPerson(
 	if !slices.ContainsFunc(links, func(l link) bool { return l.ID == string(by) }) {
 		return none, Unwanted
 	}
-	asking.Lock()
-	defer asking.Unlock()
+	m.asking.Lock()
+	defer m.asking.Unlock()
 	if m.rooms.Room(id) == nil && !m.withinRequestLimits(g.Pair.To, first.Origin.Device) {
 		return none, NoPlace
 	}
 	return none, m.open(ctx, id, RoomToKeep{Genesis: genesis}, "")
 }
-
-// asking makes checking the request limits and opening the room atomic.
-var asking sync.Mutex
 
 // withinRequestLimits reports whether the limits allow another request from the device maker to person.
 func (m *Mailbox) withinRequestLimits(person ordering.PersonKey, maker ordering.DeviceKey) bool {

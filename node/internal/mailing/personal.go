@@ -4,10 +4,10 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"sync"
 	"sync/atomic"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/internal/async/wake"
 	"tertulia/node/internal/direct"
 	"tertulia/node/internal/host"
@@ -28,7 +28,7 @@ type Personal struct {
 	onPeersChanged func()      // called when the set of mailboxes to connect to changes
 	wakeup         wake.Signal // wakes Run
 
-	mu   sync.Mutex // serializes edits of the list; held across the commit
+	mu   longlock.Mutex // serializes edits of the list; held across the commit
 	kept atomic.Pointer[list]
 }
 

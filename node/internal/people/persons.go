@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -22,7 +23,7 @@ const maxClients = 1024
 // Persons holds the signing keys of the node's local users, one for each username.
 type Persons struct {
 	store    *storage.Store
-	naming   sync.Mutex                                // serializes key changes, including their commit
+	naming   longlock.Mutex                            // serializes key changes, including their commit
 	Mu       sync.Mutex                                // guards the fields below
 	Clients  map[string]ed25519.PrivateKey             // by username
 	own      map[ordering.PersonKey]ed25519.PrivateKey // by public key

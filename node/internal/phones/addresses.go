@@ -11,10 +11,10 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
@@ -95,7 +95,7 @@ type addressBook struct {
 	onForget func(time.Time) // ends the sessions of removed addresses; called with table.mu held
 
 	// changing serializes adding and removing addresses, including the commit. Lock it before table.mu.
-	changing sync.Mutex
+	changing longlock.Mutex
 	// addresses is sorted oldest first. Writing it needs both locks, and reading it needs either.
 	addresses []*address
 	// lapsed has the addresses that have expired by a date that may be wrong, oldest first. They stay on the disk, and

@@ -6,10 +6,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/node/internal/host"
 )
 
@@ -23,7 +23,7 @@ var endings = []string{".deb", ".rpm", ".exe", ".dmg", ".zip", ".tar.gz"}
 type installerOffer struct {
 	host *host.Host
 
-	changing sync.Mutex             // keeps the stored setting and folder in step
+	changing longlock.Mutex         // keeps the stored setting and folder in step
 	folder   atomic.Pointer[string] // "" if nothing is offered
 }
 

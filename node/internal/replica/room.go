@@ -15,11 +15,11 @@ package replica
 import (
 	"context"
 	"log/slog"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/internal/async/wake"
 	"tertulia/node/internal/fetchlimit"
 	"tertulia/node/internal/partition"
@@ -81,7 +81,7 @@ type Room struct {
 	delivered  delivered           // delivery status that survives a restart (delivered.go)
 	holders    savedHolders        // the same for each member (holders.go)
 
-	expelling     sync.Mutex // held by expelMissed
+	expelling     longlock.Mutex // held by expelMissed
 	started       atomic.Bool
 	news          peerNews
 	firstTurn     chan struct{} // closed when a resumed room begins its work; nil for other rooms (stagger.go)

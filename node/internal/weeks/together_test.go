@@ -92,9 +92,17 @@ func withoutOrder(state []string) (rest []string) {
 // sharedState describes all that must be the same on connected devices. It leaves out the lines that have a timer,
 // which disappear at a different time on each device.
 func (s *screen) sharedState() []string {
-	state := describeLines(filter(s.lines, func(line chat.Message) bool {
-		return !slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.hasID(line.ID) && m.mayExpire() })
-	}))
+	var state []string
+	for i := range s.lines {
+		line := &s.lines[i]
+		switch {
+		case slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.hasID(line.ID) && m.mayExpire() }):
+		case line.Result != nil: // each device shows its own count, which depends on the order
+			state = append(state, "result "+describeLine(line))
+		default:
+			state = append(state, describeLine(line))
+		}
+	}
 	state = append(state,
 		fmt.Sprint("timer ", s.Timer),
 		fmt.Sprint("final index ", s.FinalIndex),
