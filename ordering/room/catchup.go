@@ -18,7 +18,7 @@ const (
 	feedAhead = 1024            // records sent beyond an observer's reported commit index
 	feedRetry = 2 * time.Second // timeout after which unconfirmed records are resent
 
-	maxRefusals = 10 // how often feedRetry doubles for an observer on the other side of a split
+	maxRefusals = 10 // how often feedRetry doubles for an observer that refuses the records
 )
 
 // feed sends committed records to observers (P5).
@@ -39,8 +39,9 @@ func (f *finality) feed() {
 		has := k.status.Commit
 		if has != k.lastCommit {
 			k.lastCommit, k.lastCommitAt = has, f.now
+			k.refusals = 0
 		}
-		if !f.isOnOtherSide(v) || k.refusedTerm != f.status.Term {
+		if !f.mayRefuseRecords(v) || k.refusedTerm != f.status.Term {
 			k.refusals, k.refusedTerm = 0, f.status.Term
 		}
 		retry := (feedRetry + f.peers.replyLagOf(v.Device)) << min(k.refusals, maxRefusals)
@@ -67,6 +68,14 @@ func (f *finality) feed() {
 			f.feedAt = earliest(f.feedAt, again)
 		}
 	}
+}
+
+// mayRefuseRecords reports whether v may refuse every record from this replica. That is so on the other side of a split,
+// and for an observer whose log says that this replica has no seat (P9).
+func (f *finality) mayRefuseRecords(v ordering.Origin) bool {
+	neitherHasSeat := !f.status.Conf.Seats(f.cfg.Self) && !f.status.Conf.Seats(v)
+	takesAnyRecord := f.graph.IsFounder(v.Device) || f.mayInherit(v) // see P11 and P14
+	return f.isOnOtherSide(v) || neitherHasSeat && !takesAnyRecord
 }
 
 // replicasToFeed returns the replicas to which this one should send committed records, sorted.

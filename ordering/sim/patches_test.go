@@ -145,6 +145,13 @@ var patches = []struct {
 		scene: "p11_split_at_rest",
 	},
 	{
+		bug:   "P5: a creator without a seat resends refused records at the full rate",
+		file:  "room/catchup.go",
+		right: "neitherHasSeat && !takesAnyRecord",
+		wrong: "neitherHasSeat && !takesAnyRecord && false",
+		scene: "p5_refused_creator",
+	},
+	{
 		bug:   "B13: a leader keeps ticking for a view change that it cannot begin",
 		file:  "room/formervoters.go",
 		right: "l.change != nil && l.change.Proposed",
