@@ -431,3 +431,24 @@ func TestReaderWhomTheSenderNeverMetCountsAsReceiver(t *testing.T) {
 		}
 	})
 }
+
+func TestMemberWhoHasLeftPassesOnTheReceiptsOfOthers(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		_, ben, cai, _, _ := absentRoom(t)
+		switchOn(ben, cai)
+		dan := start(t, loopback(t, "newcomer")) // gets no seat, because most voters are off
+		dan.join(cai.invite(chat.InviteOptions{}))
+		id := cai.tell("lunch?")
+		time.Sleep(meetingTime)
+		switchOff(cai)
+		ben.markRead(ben.untilShown(id))
+		dan.untilReadBy(id, "Ben")
+		switchOff(ben)
+		dan.succeeds(dan.LeaveRoom(t.Context(), lobby))
+		switchOff(dan)
+
+		switchOn(cai, dan)
+		cai.untilReadBy(id, "Ben")
+	})
+}

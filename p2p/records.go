@@ -225,6 +225,17 @@ type sentRecord struct {
 	pause time.Duration
 }
 
+// resendRecords makes the records that were sent due again. The peer discarded those that came while it took this node for a
+// stranger.
+func (s *session) resendRecords() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(s.told) > 0 {
+		clear(s.told)
+		s.k.records.changed.Wake()
+	}
+}
+
 // sendRecords queues the records that are due for the peer, and returns the time until the next are due. A
 // peer discards records until it recognizes this node as a member, so each is resent until the peer can reach
 // its device. A peer on a Calm link is not expected to connect to everybody, so it gets each record only

@@ -276,6 +276,9 @@ func (s *session) handleFrame(f wire.Frame) error {
 		s.note((*election.Detector).Alive)
 		s.named(f)
 		if s.shared == nil || !slices.Equal(s.shared.IDs, f.IDs) {
+			if wasStranger := s.shared == nil || len(s.shared.IDs) == 0; wasStranger && len(f.IDs) > 0 {
+				s.resendRecords()
+			}
 			s.shared = f
 			s.callHandlerFromReader(func(h Handler) { h.SharedRooms(s.device, f.IDs, f.Name) })
 		}
@@ -284,9 +287,9 @@ func (s *session) handleFrame(f wire.Frame) error {
 		s.callHandlerFromReader(func(h Handler) { h.Message(s.device, f.Room, f.Msg) })
 	case *wire.PeerRecords:
 		s.note((*election.Detector).Alive)
-		// Spend no signature checks on a non-member. A peer whose departure has just arrived is an exception, because
+		// Spend no signature checks on a stranger. A peer whose departure has just arrived is an exception, because
 		// its entries may have brought new members.
-		if s.byMember || s.k.peers.isMember(s.device) {
+		if _, sharesRoom := s.k.peers.access(s.device); sharesRoom || s.byMember {
 			s.k.records.learnAll(s.device, f.Envelopes)
 		}
 	default:

@@ -367,7 +367,7 @@ const (
 
 	WaitNobody    = "Nobody else is online. Keep Tertulia open, and your messages are delivered as soon as somebody is."
 	WaitOther     = "{{.Name}} is not online. Keep Tertulia open, and your messages are delivered as soon as {{.Name}} is back."
-	WaitStranger  = "Not delivered. You no longer share a conversation with {{.Name}}, so your request may never arrive."
+	WaitStranger  = "You no longer share a conversation with {{.Name}}, so your last message may never arrive."
 	WaitConsent   = "Not delivered yet. Keep Tertulia open: {{.Name}} gets your request and your messages once you are connected, unless they refused you in the past week. If a request from another computer of yours has arrived first, they must accept that one."
 	WaitDiffers   = "Something is wrong: this conversation is not the same for everybody. The command “tertulia verify” shows the difference."
 	WouldJoin     = "{{.Name}} would like to join."

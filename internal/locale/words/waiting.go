@@ -225,7 +225,7 @@ func RoomWaiting(r *chat.Room) string {
 	case hasMessage && r.Last.Received > 1:
 		return text + "Your last message has been delivered."
 	case r.Waiting.Removed:
-		return text + "You no longer share a room, so your request may never arrive."
+		return text + "You no longer share a room, so your last message may never arrive."
 	case hasMessage && r.Last.File != nil && r.Online > 1:
 		return text + "Your file is downloaded after that."
 	case len(names) == 0 && hasMessage && r.Online > 1:

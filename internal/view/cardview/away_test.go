@@ -3,6 +3,7 @@ package cardview
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -108,5 +109,28 @@ func TestCloseWarningLeavesOutAPersonWhoHasLeft(t *testing.T) {
 	poll.Type = chat.CardPoll
 	if got := AwayWarning(&poll, members, Reader{Lang: locale.English}); got != "" {
 		t.Errorf("the warning is %q", got)
+	}
+}
+
+func TestClosedPollStaysDockedUntilItsResultIsPosted(t *testing.T) {
+	now := time.Now()
+	poll := chat.Card{ID: "poll", Closed: true, ClosedAt: now.Add(-time.Hour), State: chat.Final}
+	poll.Type = chat.CardPoll
+	opening := chat.Message{ID: "poll", Card: chat.CardPoll}
+	result := chat.Message{ID: "result", ReplyTo: "poll", Result: &poll}
+	for name, c := range map[string]struct {
+		messages []chat.Message
+		now      time.Time
+		docked   int
+	}{
+		"not posted":  {[]chat.Message{opening}, now, 1},
+		"posted":      {[]chat.Message{opening, result}, now, 0},
+		"a day later": {[]chat.Message{opening}, now.Add(day), 0},
+	} {
+		reader := Reader{Lang: locale.English, Now: c.now}
+		shown, _, err := new(Cache).Read(t.Context(), &oneCard{Card: poll}, "room", c.messages, reader)
+		if err != nil || len(shown.Docked) != c.docked {
+			t.Errorf("%s: %d cards are docked, want %d; error: %v", name, len(shown.Docked), c.docked, err)
+		}
 	}
 }

@@ -136,6 +136,10 @@ func (s *Cache) Read(
 		c := &s.cards[i]
 		older, newer := s.cards[:i], s.cards[i+1:]
 		v := draw(c.ID, c, func() *View { return warnOfOpenVote(Of(c, r), older, r) })
+		if v != nil && awaitsPosting(c, messages, r.Now) {
+			v = new(*v)
+			v.Docked = true
+		}
 		add(withoutHeldRunOff(v, c, newer))
 	}
 	for i := range messages {
@@ -153,6 +157,16 @@ func (s *Cache) Read(
 	}
 	s.shown, s.drawn = next, drawn
 	return next, late, nil
+}
+
+// awaitsPosting reports whether c is a vote that was closed lately, and whose final result is not among messages. Only the
+// closing computer posts that result, and it may be off.
+func awaitsPosting(c *chat.Card, messages []chat.Message, now time.Time) bool {
+	if !c.Type.IsVote() || c.State != chat.Final || now.Sub(c.ClosedAt) >= provisionalTime {
+		return false
+	}
+	postsResult := func(m chat.Message) bool { return m.Result != nil && m.ReplyTo == c.ID }
+	return !slices.ContainsFunc(messages, postsResult)
 }
 
 // OwnVotes yields the ID of each open card of the last Read on which the reader has voted, with the ID of that vote.

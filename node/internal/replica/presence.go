@@ -139,7 +139,7 @@ func (p *presence) takeOwn(now time.Time, r ordering.Receipt) {
 // verifies signatures only for receipts that advance a read position.
 func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) {
 	v := p.View()
-	if !v.Eligible(d) {
+	if !v.Eligible(d) && !v.HasLeft(d) { // the receipts that a device passes on may arrive just after its Leave
 		p.Host.Count(ordering.NotMember)
 		return
 	}

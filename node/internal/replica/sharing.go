@@ -63,6 +63,9 @@ func (sh *sharing) reconcile() {
 			sh.separation.Connected(now, d)
 			sh.separation.saveLater(now)
 			sh.presence.Schedule(now)
+			if !sh.state.isMember() { // the peer stops sharing the room as soon as it has the Leave
+				sh.presence.Due = now
+			}
 		}
 	}
 	if left {
@@ -386,6 +389,10 @@ func (t *transfers) sendByPeer(envelopes []core.Envelope) {
 
 // HandleMessage handles a protocol message from the peer d. It is called on that peer's goroutine.
 func (r *Room) HandleMessage(d ordering.DeviceKey, m ordering.Message) {
+	if m, ok := m.(*ordering.Ephemeral); ok {
+		r.presence.HandleEphemeral(d, m)
+		return
+	}
 	if !r.View().Eligible(d) {
 		if push, ok := m.(*ordering.Push); !ok || !r.handleIntroduction(d, push.Run) {
 			r.Host.Count(ordering.NotMember)
@@ -400,8 +407,6 @@ func (r *Room) HandleMessage(d ordering.DeviceKey, m ordering.Message) {
 			return
 		}
 		r.received(d, v)
-	case *ordering.Ephemeral:
-		r.presence.HandleEphemeral(d, m)
 	case *ordering.Digest, *ordering.Have, *ordering.Relay, ordering.Signal:
 		r.calls.tryPost(func() {
 			if r.broken {
