@@ -57,7 +57,7 @@ type peer struct {
 	lastSent      sentStatus // the last status that we sent to the peer
 	asked         bool       // the peer has requested our status
 	awaitsReceipt bool       // since our last status, we have accepted an entry of the peer that is not empty
-	commitAt      time.Time  // when the peer last reported a new commit index
+	commitAt      time.Time  // when the peer connected, or last reported a new commit index
 	regained      bool       // reachable again; messages may have been lost in both directions
 
 	// State for checking the peer's claim that we wrote an entry that our disk lacks.
@@ -129,6 +129,7 @@ func (ps *peers) connect(d ordering.DeviceKey) *peer {
 		device:       d,
 		health:       PeerHealth{DiskOK: true},
 		since:        ps.now,
+		commitAt:     ps.now,
 		reaches:      make(map[ordering.DeviceKey]bool),
 		holds:        make(ordering.Vector),
 		digest:       ps.now,

@@ -335,7 +335,8 @@ func (st *statusExchange) dueAt(p *peer, now ordering.ReplicaStatus) time.Time {
 }
 
 // reminderDue returns when an observer repeats its status because it lacks records that p has committed, or zero.
-// The interval grows while neither side commits, because p may be unable to send the records.
+// The interval grows while neither side commits, because p may be unable to send the records. A brief suspicion does
+// not reset it: on a lossy link, the reminders would cause the next suspicion.
 func (st *statusExchange) reminderDue(p *peer) time.Time {
 	s := st.peers.statusOf(st.peers.live[p.device])
 	isBehind := s != nil && s.Commit > st.status.Commit
@@ -343,7 +344,7 @@ func (st *statusExchange) reminderDue(p *peer) time.Time {
 	if !isObserver || !isBehind || p.calm {
 		return time.Time{}
 	}
-	unchangedFor := p.lastSent.at.Sub(latest(st.commitAt, p.commitAt, p.since))
+	unchangedFor := p.lastSent.at.Sub(latest(st.commitAt, p.commitAt))
 	const growth = 3 // each interval is four times the last, because each reminder restores the fast heartbeats for a while
 	return p.lastSent.at.Add(max(feedRetry+p.replyLag(), growth*(unchangedFor-reminderPatience)))
 }

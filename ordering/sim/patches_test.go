@@ -152,6 +152,13 @@ var patches = []struct {
 		scene: "p5_refused_creator",
 	},
 	{
+		bug:   "P5: a brief suspicion restarts an observer's reminders",
+		file:  "room/status.go",
+		right: "latest(st.commitAt, p.commitAt)",
+		wrong: "latest(st.commitAt, p.commitAt, p.since)",
+		scene: "p5_refused_creator",
+	},
+	{
 		bug:   "B13: a leader keeps ticking for a view change that it cannot begin",
 		file:  "room/formervoters.go",
 		right: "l.change != nil && l.change.Proposed",
