@@ -121,11 +121,23 @@ func (s *screen) hidesExpiredFromNewcomer(m *message) error {
 // allExpired checks that no member shows a message whose timer is certain.
 func (w *world) allExpired() error {
 	return w.checkScreens(promise{check: eachMessage(func(s *screen, m *message) error {
-		if s.showsText(m) && m.longest < forever && len(s.peers()) > 0 && !s.isFileUndelivered(m) {
+		isDelivered := len(s.peers()) > 0 && !s.isFileUndelivered(m) && !w.isJustDelivered(m)
+		if s.showsText(m) && m.longest < forever && isDelivered {
 			return errors.New("the message is still shown")
 		}
 		return nil
 	})})
+}
+
+// isJustDelivered reports whether a message of a person who was blocked has reached another person only at the last reunion.
+// A direct request is retried at long intervals while its recipient blocks it.
+func (w *world) isJustDelivered(m *message) bool {
+	hadItBefore := func(d *device) bool {
+		shownAt := m.at(d).shownAt
+		return d.person != m.from.person && !shownAt.IsZero() && shownAt.Before(w.reunitedAt)
+	}
+	wasBlocked := func(d *device) bool { return w.everBlocked(d.person, m.from.person) }
+	return slices.ContainsFunc(w.devices, wasBlocked) && !slices.ContainsFunc(w.devices, hadItBefore)
 }
 
 // isFileUndelivered reports whether a message has a file that is not here, or that no other person has.
