@@ -327,6 +327,41 @@ func TestJuniorDevicesLaterRuleWinsOverTheCreatorsDevice(t *testing.T) {
 	})
 }
 
+func TestLaterPromotionWinsOverTheDemotionByAnOfflineLaptop(t *testing.T) {
+	laterTest(t, func(t *testing.T, h *twoDevices) {
+		ctx := t.Context()
+		h.desk.succeeds(h.desk.PromoteMember(ctx, h.room, "Bob"))
+		h.meet()
+		h.offline(func(laptop *rig) { laptop.succeeds(laptop.DemoteMember(ctx, h.room, "Bob")) })
+		h.desk.succeeds(h.desk.DemoteMember(ctx, h.room, "Bob"))
+		h.desk.succeeds(h.desk.PromoteMember(ctx, h.room, "Bob"))
+		h.laptopReturns()
+		if !h.bob.state(h.room).Admin {
+			t.Error("Bob is no administrator")
+		}
+		h.wantRest()
+	})
+}
+
+func TestPromotionIsNotRestatedForAMemberWhoHasLeftSince(t *testing.T) {
+	laterTest(t, func(t *testing.T, h *twoDevices) {
+		ctx := t.Context()
+		h.desk.succeeds(h.desk.PromoteMember(ctx, h.room, "Bob"))
+		h.meet()
+		h.offline(func(laptop *rig) { laptop.succeeds(laptop.DemoteMember(ctx, h.room, "Bob")) })
+		h.desk.succeeds(h.desk.DemoteMember(ctx, h.room, "Bob"))
+		h.desk.succeeds(h.desk.PromoteMember(ctx, h.room, "Bob"))
+		h.meet()
+		h.bob.succeeds(h.bob.LeaveRoom(ctx, h.room))
+		h.meet()
+		h.bob.join(h.desk.invite(chat.InviteOptions{}))
+		h.laptopReturns()
+		if h.bob.state(h.room).Admin {
+			t.Error("Bob is an administrator again")
+		}
+	})
+}
+
 func TestRepostAfterRollbackKeepsLaterChanges(t *testing.T) {
 	laterTest(t, func(t *testing.T, h *twoDevices) {
 		h.laptop.stop()

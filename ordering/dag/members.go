@@ -108,6 +108,23 @@ func (g *Graph) EverWent(d ordering.DeviceKey) bool {
 	})
 }
 
+// AdmittedSinceLeave reports whether the member d was admitted after the first Leave that follows the entry from in its
+// chain. If neither that Leave nor the Admit is in the causal past of the other, their wall clocks decide.
+func (g *Graph) AdmittedSinceLeave(d ordering.DeviceKey, from ordering.EntryID) bool {
+	m := &g.members
+	admits, _ := m.admits(m.all, d)
+	for i, leave := range m.of(m.all, from.Origin.Device) {
+		if leave.kind != ordering.KindLeave || leave.at.Origin != from.Origin || leave.at.Seq < from.Seq {
+			continue
+		}
+		return slices.ContainsFunc(admits, func(j int) bool {
+			admit := &m.list[j]
+			return admit.past.has(i) || !leave.past.has(j) && admit.wallMS > leave.wallMS
+		})
+	}
+	return false
+}
+
 // Departure returns the last Leave entry of a device that is no member; false if there is none.
 func (g *Graph) Departure(d ordering.DeviceKey) (at ordering.Ref, left bool) {
 	if g.IsMember(d) {

@@ -9,6 +9,7 @@ import (
 	"tertulia/node/devicebook"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
@@ -48,25 +49,34 @@ func (ds *Devices) followLeave(ctx context.Context, r *replica.Room, leftMS int6
 	return err
 }
 
-// findLeaveLine returns the newest line by which the person left a room on another device. It returns nil if there is
-// none, or if a device of the person was admitted after it.
+// findLeaveLine is like leaveLineIn, but returns nil while entries that may show a return are still arriving.
 func (ds *Devices) findLeaveLine(ctx context.Context, r *replica.Room) (*storage.Row, error) {
 	v := r.View()
-	own, ok := ds.people.Profile()
-	isOwn := func(d ordering.DeviceKey) bool {
-		return v.Authors.IsOwnDevice(d, own.Person) && !ds.Book().WasRemoved(d)
-	}
-	hasLeft := func(m dag.Member) bool { return m.Former && !m.Removed && isOwn(m.Device) }
-	if !ok || !v.Inside() || !slices.ContainsFunc(v.Members, hasLeft) {
+	hasLeft := func(m dag.Member) bool { return m.Former && !m.Removed && ds.isOwn(v, m.Device) }
+	if !v.Inside() || !slices.ContainsFunc(v.Members, hasLeft) {
 		return nil, nil
 	}
 	incomplete, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
-		return lacksOwnEntries(c, func(d ordering.DeviceKey) bool { return d != v.Origin.Device && isOwn(d) })
+		return lacksOwnEntries(c, func(d ordering.DeviceKey) bool { return d != v.Origin.Device && ds.isOwn(v, d) })
 	})
 	if err != nil || incomplete {
 		return nil, err
 	}
-	return r.LeaveLineOf(ctx, own.Person, isOwn)
+	return ds.leaveLineIn(ctx, r)
+}
+
+// leaveLineIn returns the newest line by which the person left a room on another device. It returns nil if there is
+// none, or if a device of the person was admitted later.
+func (ds *Devices) leaveLineIn(ctx context.Context, r *replica.Room) (*storage.Row, error) {
+	v := r.View()
+	own, _ := ds.people.Profile() // without a profile, no device is the person's
+	return r.LeaveLineOf(ctx, own.Person, func(d ordering.DeviceKey) bool { return ds.isOwn(v, d) })
+}
+
+// isOwn reports whether a room knows d as a device of the person, and the person has not unlinked d.
+func (ds *Devices) isOwn(v *roomview.View, d ordering.DeviceKey) bool {
+	own, ok := ds.people.Profile()
+	return ok && v.Authors.IsOwnDevice(d, own.Person) && !ds.Book().WasRemoved(d)
 }
 
 // lacksOwnEntries reports whether a connected peer has more entries by the person's other devices. They may show that

@@ -24,8 +24,8 @@ import (
 // them. The returning device therefore admits them in advance, and each member shows them that Admit entry
 // (docs/protocol/members.md#devices).
 
-// readmitAbsent admits the linked devices that are off to the groups that they had left before this device returned. tried has
-// the Leave entries for which that was attempted.
+// readmitAbsent admits the linked devices that are off to the groups that they have left, and to which the person has returned
+// on this device. tried has the Leave entries for which that was attempted.
 func (ds *Devices) readmitAbsent(ctx context.Context, tried map[ordering.Ref]bool) (errs error) {
 	for _, r := range ds.groups() {
 		v := r.View()
@@ -45,12 +45,16 @@ func (ds *Devices) readmitAbsent(ctx context.Context, tried map[ordering.Ref]boo
 func (ds *Devices) readmit(ctx context.Context, r *replica.Room, d devicebook.Device, tried map[ordering.Ref]bool) error {
 	leave, err := replica.Inspect(ctx, r, func(c *core.Core) ordering.Ref {
 		leave, _ := c.Graph().Departure(d.Key)
-		if !c.Graph().AdmittedAfter(ds.host.Device, leave) {
+		hasReturned := c.Graph().EverWent(ds.host.Device) || c.Graph().AdmittedSinceLeave(ds.host.Device, leave.EntryID)
+		if !hasReturned {
 			return ordering.Ref{}
 		}
 		return leave
 	})
 	if leave == (ordering.Ref{}) || tried[leave] {
+		return err
+	}
+	if leftAgain, err := ds.leaveLineIn(ctx, r); leftAgain != nil || err != nil {
 		return err
 	}
 	tried[leave] = true

@@ -7,6 +7,7 @@ import (
 
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -17,8 +18,8 @@ import (
 // writes one such line for each of its authors, and then its Leave.
 const maxLeaveScan = 40
 
-// LeaveLineOf returns the newest line by which a person left the room, on one of the devices that isOwn accepts. It returns
-// nil if there is none, or if such a device was admitted after it.
+// LeaveLineOf returns the newest line by which a person left the room, on one of the devices that isOwn accepts. A line
+// does not count if such a device was admitted later. It returns nil if there is none.
 func (r *Room) LeaveLineOf(
 	ctx context.Context,
 	person ordering.PersonKey,
@@ -37,14 +38,15 @@ func (r *Room) LeaveLineOf(
 
 func (ls *lines) leaveLineOf(person ordering.PersonKey, isOwn func(ordering.DeviceKey) bool) (*storage.Row, error) {
 	g := ls.state.core.Graph()
+	members := g.Members()
+	isUndone := func(line *storage.Row) bool {
+		return slices.ContainsFunc(members, func(m dag.Member) bool {
+			return isOwn(m.Device) && g.AdmittedSinceLeave(m.Device, line.ID)
+		})
+	}
 	var newest *storage.Row
-	var lastAdmission uint64
 	for o, end := range g.Have() {
-		if !isOwn(o.Device) {
-			continue
-		}
-		if g.IsMember(o.Device) {
-			lastAdmission = max(lastAdmission, g.AdmittedAt(o.Device))
+		if !isOwn(o.Device) || g.IsMember(o.Device) {
 			continue
 		}
 		for seq := end; seq > 0 && end-seq < maxLeaveScan; seq-- {
@@ -53,13 +55,10 @@ func (ls *lines) leaveLineOf(person ordering.PersonKey, isOwn func(ordering.Devi
 				return nil, err
 			}
 			isOwnLeave := row.Kind == ordering.LineLeft && row.ClientKey == person
-			if isOwnLeave && (newest == nil || row.TS > newest.TS) {
+			if isOwnLeave && (newest == nil || row.TS > newest.TS) && !isUndone(&row) {
 				newest = &row
 			}
 		}
-	}
-	if newest == nil || lastAdmission > newest.TS {
-		return nil, nil
 	}
 	return newest, nil
 }
@@ -84,10 +83,11 @@ func (vs *views) departures(v *roomview.View) map[ordering.DeviceKey]uint64 {
 		if err != nil {
 			vs.lines.Log.Warn("could not look for the line by which a person left", "err", err)
 		}
+		if line == nil {
+			continue
+		}
 		for _, d := range remaining {
-			if line != nil && vs.state.core.Graph().AdmittedAt(d) < line.TS {
-				departures[d] = line.TS
-			}
+			departures[d] = line.TS
 		}
 	}
 	return departures

@@ -19,8 +19,9 @@ import (
 
 // setting identifies a value of the room that administrators set in plain text.
 type setting struct {
-	action ordering.AdminAction // Rename, Reorder, Restrict, SetTimer or PhoneSharingAction
+	action ordering.AdminAction // Rename, Reorder, Restrict, SetTimer, PhoneSharingAction or Appoint
 	rule   ordering.Rule        // for Restrict
+	device ordering.DeviceKey   // for Appoint: the member that is an administrator or not
 }
 
 var roomName = setting{action: ordering.Rename}
@@ -52,6 +53,9 @@ func choiceIn(e *ordering.Entry) (c choice, ok bool) {
 		c.value = strconv.FormatBool(d.On)
 	case ordering.SetTimer:
 		c.value = strconv.Itoa(int(d.Seconds))
+	case ordering.Appoint, ordering.Withdraw:
+		c.setting = setting{action: ordering.Appoint, device: d.Device}
+		c.value = strconv.FormatBool(d.Deed == ordering.Appoint)
 	default:
 		return c, false
 	}

@@ -13,8 +13,8 @@ import (
 	"tertulia/storage"
 )
 
-// The rules, the timer and the mode of a room affect which entries count, so all releases must resolve concurrent
-// changes to them in the same way, without a clock. If one person made all those changes, each of that person's
+// The rules, the administrators, the timer and the mode of a room affect which entries count, so all releases must resolve
+// concurrent changes to them in the same way, without a clock. If one person made all those changes, each of that person's
 // devices writes the latest change again. The copy follows the others causally (docs/protocol/changes.md#restating).
 
 // noteContested records that the accepted entry e changes a setting, if another device of the person wrote it.
@@ -45,7 +45,7 @@ func (r *Room) restate(ctx context.Context, s setting) error {
 		return err
 	}
 	latest, err := r.Host.Store.Latest(ctx, r.ID, lines)
-	if latest == nil || !r.isByOwnPerson(latest) || !r.needsRestating(s, r.pending.valueOf(latest)) {
+	if latest == nil || !r.isByOwnPerson(latest) || !r.needsRestating(s, latest) {
 		return err
 	}
 	differs := false
@@ -71,11 +71,15 @@ func (r *Room) isByOwnPerson(line *storage.Row) bool {
 	return author == r.Host.Device || r.People.Linked.Has(author)
 }
 
-// needsRestating reports whether writing a setting's value again is allowed, and may have an effect.
-func (r *Room) needsRestating(s setting, value string) bool {
+// needsRestating reports whether writing a change of s again is allowed, and may have an effect.
+func (r *Room) needsRestating(s setting, change *storage.Row) bool {
 	g := r.core.Graph()
+	value := r.pending.valueOf(change)
 	//exhaustive:ignore
 	switch s.action {
+	case ordering.Appoint: // a withdrawal wins anyway, and an appointment ends with the membership
+		hasStayed := g.IsMember(s.device) && g.AdmittedAt(s.device) < change.TS
+		return value == strconv.FormatBool(true) && hasStayed && !g.IsAdmin(s.device)
 	case ordering.SetTimer:
 		seconds, _ := g.Timers()
 		return value != strconv.Itoa(int(seconds))

@@ -1,0 +1,114 @@
+package node
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+)
+
+// In these tests, Bob leaves and returns on two computers that are never on together. Ana and Cid carry the news.
+
+func bobWithTwoComputers(t *testing.T) (desk, laptop, ana, cid *rig) {
+	nodes := acquainted(t, "Ana", "Bob", "Cid")
+	ana, desk, cid = nodes[0], nodes[1], nodes[2]
+	laptop = desk.linkNew("laptop")
+	time.Sleep(meetingTime)
+	switchOff(desk, laptop, ana, cid)
+	return desk, laptop, ana, cid
+}
+
+// leaveBeside starts two stopped nodes, lets r leave the lobby, and stops both again.
+func (r *rig) leaveBeside(member *rig) {
+	switchOn(r, member)
+	time.Sleep(meetingTime)
+	r.succeeds(r.LeaveRoom(r.t.Context(), lobby))
+	time.Sleep(meetingTime)
+	switchOff(r, member)
+}
+
+// returnThrough starts two stopped nodes, lets r join the lobby by an invite of member, and stops both again.
+func (r *rig) returnThrough(member *rig) {
+	switchOn(r, member)
+	r.join(member.invite(chat.InviteOptions{}))
+	time.Sleep(meetingTime)
+	switchOff(r, member)
+}
+
+func TestReturnWinsOverAnEarlierLeaveOnAnotherComputer(t *testing.T) {
+	t.Parallel()
+	for _, messages := range []int{0, 60} { // many messages give the leave the higher Lamport timestamp
+		t.Run(fmt.Sprint(messages, " messages"), func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				desk, laptop, ana, cid := bobWithTwoComputers(t)
+				laptop.workAlone(func() {
+					for i := range messages {
+						laptop.tell(fmt.Sprint("on the train ", i))
+					}
+					laptop.succeeds(laptop.LeaveRoom(t.Context(), lobby))
+				})
+				desk.leaveBeside(ana)
+				desk.returnThrough(ana)
+				meetBriefly(laptop, ana)
+				meetBriefly(desk, ana)
+				meetBriefly(ana, cid)
+
+				switchOn(cid, desk)
+				cid.tell("welcome back")
+				time.Sleep(meetingTime)
+				desk.wantText("welcome back")
+				if count := cid.state(lobby).Members; count != 3 {
+					t.Errorf("Cid counts %d members", count)
+				}
+				switchOff(desk)
+				switchOn(laptop)
+				time.Sleep(2 * meetingTime)
+				if !laptop.isInside(lobby) {
+					t.Fatal("the laptop has not followed")
+				}
+				laptop.wantText("welcome back")
+			})
+		})
+	}
+}
+
+func TestComputerThatFollowsALeaveLateAlsoFollowsTheReturn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, ana, cid := bobWithTwoComputers(t)
+		desk.leaveBeside(cid)
+		desk.returnThrough(ana)
+		meetBriefly(laptop, cid)
+		meetBriefly(cid, desk)
+
+		switchOn(laptop, cid)
+		time.Sleep(2 * meetingTime)
+		if !laptop.isInside(lobby) {
+			t.Error("the laptop has not followed")
+		}
+	})
+}
+
+func TestLeaveWinsOverAnEarlierReturnOnAnotherComputer(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, ana, _ := bobWithTwoComputers(t)
+		desk.workAlone(func() {
+			for i := range 60 { // gives the return the higher Lamport timestamp
+				desk.tell(fmt.Sprint("at home ", i))
+			}
+		})
+		desk.leaveBeside(ana)
+		desk.returnThrough(ana)
+		laptop.workAlone(func() { laptop.succeeds(laptop.LeaveRoom(t.Context(), lobby)) })
+		meetBriefly(laptop, ana)
+
+		switchOn(desk, ana)
+		time.Sleep(meetingTime)
+		if desk.isInside(lobby) {
+			t.Error("the desktop is still in the room")
+		}
+	})
+}
