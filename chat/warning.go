@@ -60,7 +60,7 @@ const (
 	WarnDiskLow     WarningKind = "disk-low"    // the disk is nearly full
 	WarnMajority    WarningKind = "majority"    // nothing becomes final until Enough of Members are back
 	WarnFork        WarningKind = "fork"        // Members signed two entries with one sequence number
-	WarnStray       WarningKind = "stray"       // Members joined with an invite that was no longer valid, or despite a refusal
+	WarnStray       WarningKind = "stray"       // Members joined through a removed member, by an ended invite, or despite a refusal
 	WarnOutsider    WarningKind = "outsider"    // Members are third parties in a private room; see Room.Outsiders
 	WarnWrongPiece  WarningKind = "wrong-piece" // Members sent wrong pieces of a file within the last day
 	WarnTwin        WarningKind = "twin"        // another node runs with the same data as this one

@@ -112,3 +112,38 @@ func TestLeaveWinsOverAnEarlierReturnOnAnotherComputer(t *testing.T) {
 		}
 	})
 }
+
+func TestDirectConversationReachesASecondComputerAfterTheSharedGroupIsLeft(t *testing.T) {
+	t.Parallel()
+	for _, leaver := range []string{"Ana", "Bob", "Ana, who deletes it"} {
+		t.Run(leaver, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				desk, laptop, ana, cid := bobWithTwoComputers(t)
+				switchOn(laptop, ana)
+				room, _ := laptop.writeTo("Ana", "I will call")
+				ana.untilDirect(room, chat.WaitRequest, "I will call")
+				must(ana.Send(t.Context(), chat.Draft{Room: room, Text: "good"}))(t)
+				switch leaver {
+				case "Bob":
+					laptop.succeeds(laptop.LeaveRoom(t.Context(), lobby))
+				case "Ana":
+					ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+				default:
+					ana.leaveAndDelete(lobby)
+				}
+				time.Sleep(meetingTime)
+				switchOff(laptop, ana)
+				meetBriefly(ana, cid)
+				meetBriefly(cid, desk)
+
+				switchOn(ana, desk)
+				time.Sleep(time.Minute)
+				desk.untilDirect(room, "", "I will call", "good")
+				if got := ana.state(room); got.Members != 2 || len(got.Outsiders) > 0 {
+					t.Errorf("Ana sees %d members, and the outsiders %q", got.Members, got.Outsiders)
+				}
+			})
+		})
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/testing/testenv"
@@ -58,6 +59,31 @@ func TestFileOfADeletedMessageIsErasedWithoutAMajority(t *testing.T) {
 			t.Error("the file is said to wait")
 		}
 		ana.until("the file is erased without a majority", func() bool { return !ana.cache.Store.Has(file) })
+	})
+}
+
+func TestFileThatAnAdministratorHasDeletedIsNeitherFetchedNorListed(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid", "Dan", "Eva") // five voters, so nothing becomes final
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		switchOn(ana, bob)
+		id := bob.sends("oops.bin", randomBytes(100), "").ID
+		time.Sleep(meetingTime)
+		bob.stop()
+		file := files.ID(must(ana.Node.history.Row(t.Context(), ana.inner(), id))(t).Line.File.ID)
+		ana.does(chat.KindDeleted, id, "")
+		if listed := must(ana.Space(t.Context()))(t).Largest; len(listed) > 0 {
+			t.Errorf("the storage lists %+v", listed)
+		}
+		ana.stop()
+
+		meetBriefly(ana, cid)
+		switchOn(ana, cid)
+		time.Sleep(meetingTime)
+		if deleted := cid.shown(id); !deleted.Deleted() || cid.cache.Store.Has(file) {
+			t.Errorf("Cid shows the deletion: %t; has the file: %t", deleted.Deleted(), cid.cache.Store.Has(file))
+		}
 	})
 }
 

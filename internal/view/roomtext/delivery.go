@@ -85,7 +85,8 @@ func UndeliveredRequests(rooms []chat.Room, members []chat.Member) (names []stri
 		r := &rooms[i]
 		isRecipient := func(p chat.Person) bool { return p.ID == r.With.ID }
 		hasRecipient := func(m chat.Member) bool { return slices.ContainsFunc(m.People, isRecipient) }
-		if IsUndeliveredRequest(r) && slices.ContainsFunc(members, hasRecipient) {
+		lacksOnlyFile := r.Members > 1 && r.Last != nil && r.Last.File != nil // a file waits for the acceptance
+		if IsUndeliveredRequest(r) && !lacksOnlyFile && slices.ContainsFunc(members, hasRecipient) {
 			names = append(names, markup.VisibleLine(r.Name))
 		}
 	}

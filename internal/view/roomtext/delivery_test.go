@@ -76,8 +76,10 @@ func TestUndeliveredRequestsAreThoseToMembersOfTheRoom(t *testing.T) {
 			Last: &chat.Message{Kind: chat.KindText, Mine: true, Received: received},
 		}
 	}
-	rooms := []chat.Room{request("Bo", 1), request("Cy", 2), request("Di", 1)}
-	members := []chat.Member{{People: []chat.Person{{ID: "Bo"}}}, {People: []chat.Person{{ID: "Cy"}}}}
+	arrivedWithoutFile := request("Ed", 1)
+	arrivedWithoutFile.Members, arrivedWithoutFile.Last.File = 2, &chat.File{State: chat.FileHere}
+	rooms := []chat.Room{request("Bo", 1), request("Cy", 2), request("Di", 1), arrivedWithoutFile}
+	members := []chat.Member{{People: []chat.Person{{ID: "Bo"}}}, {People: []chat.Person{{ID: "Cy"}, {ID: "Ed"}}}}
 	if got := UndeliveredRequests(rooms, members); len(got) != 1 || got[0] != "Bo" {
 		t.Errorf("got %q, want only Bo", got)
 	}

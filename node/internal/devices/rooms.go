@@ -3,7 +3,11 @@ package devices
 import (
 	"context"
 	"errors"
+	"slices"
 
+	"tertulia/chat"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
@@ -45,6 +49,40 @@ func (ds *Devices) claimAbsent(ctx context.Context) (errs error) {
 		}
 	}
 	return errs
+}
+
+// admitToDirects admits the linked devices that are off to each direct conversation whose other person no longer shares a
+// group with them. That person's node would not recognize them otherwise. tried records the attempts.
+func (ds *Devices) admitToDirects(ctx context.Context, tried map[deviceInRoom]bool) (errs error) {
+	b := ds.Book()
+	for _, r := range ds.rooms.All() {
+		v := r.View()
+		isAccepted := v.Pair.Kind == chat.Direct && v.Pair.Agreed && v.Authors.Joined(v.Pair.Other)
+		if !isAccepted || !isStaying(v) || v.MayTalk() != nil || ds.LeftElsewhere(r.ID) {
+			continue
+		}
+		for _, linked := range b.Linked() {
+			d, attempt := linked.Key, deviceInRoom{linked.Key, r.ID}
+			_, isRemovable := b.Consent(d, ds.host.Device)
+			isMissing := !v.Member[d] && !v.Former(d) && ds.host.Connections.Silent(d)
+			if !isRemovable || !isMissing || tried[attempt] || ds.sharesGroup(d, v.Pair.Other) {
+				continue
+			}
+			tried[attempt] = true
+			_, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(linked.Name, "?"))
+			errs = errors.Join(errs, err)
+		}
+	}
+	return errs
+}
+
+// sharesGroup reports whether one of the person's groups has both the linked device d and the person p.
+func (ds *Devices) sharesGroup(d ordering.DeviceKey, p ordering.PersonKey) bool {
+	return slices.ContainsFunc(ds.groups(), func(r *replica.Room) bool {
+		v := r.View()
+		isPresent := func(other ordering.DeviceKey) bool { return !v.HasDeparted(other) }
+		return v.Member[d] && slices.ContainsFunc(v.MembersOf(p), isPresent)
+	})
 }
 
 // appointLinked makes the linked devices administrators of each room in which this device is one. The member who promoted

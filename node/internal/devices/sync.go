@@ -43,6 +43,7 @@ func (ds *Devices) Run(ctx context.Context) {
 	routes := make(map[route]routeState)
 	asked := make(map[deviceInRoom]uint64)
 	appointed := make(map[deviceInRoom]bool)
+	admitted := make(map[deviceInRoom]bool)
 	readmitted := make(map[ordering.Ref]bool)
 	carried := make(map[ordering.DeviceKey]devicebook.Book)
 	for ctx.Err() == nil {
@@ -54,6 +55,7 @@ func (ds *Devices) Run(ctx context.Context) {
 			ds.expelRemoved(ctx),
 			ds.claimAbsent(ctx),
 			ds.readmitAbsent(ctx, readmitted),
+			ds.admitToDirects(ctx, admitted),
 			ds.appointLinked(ctx, appointed),
 			ds.sendViaMembers(ctx, carried),
 		)

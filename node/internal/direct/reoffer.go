@@ -2,6 +2,7 @@ package direct
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -30,7 +31,7 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	}
 	lacksRoom := func(p host.Peer) bool { return p.Rooms != nil && !p.Rooms[r.ID] }
 	for d, p := range ds.host.Connections.Where(lacksRoom) {
-		hasLostRoom := v.Member[d] && v.Authors.IsOwnDevice(d, v.Pair.Other)
+		hasLostRoom := slices.Contains(v.MembersOf(v.Pair.Other), d) // or it was admitted in advance
 		hasMissedRequest := !v.Member[d] && v.Authors.Joined(v.Pair.Other) && ds.Expects(r, d)
 		switch {
 		case hasLostRoom:
@@ -77,7 +78,7 @@ func (ds *Conversations) takeBack(
 	g ordering.Genesis,
 	l invite.Link,
 ) bool {
-	l.Name = ds.rooms.DevicesOf(g.Pair.To)[from]
+	l.Name = ds.rooms.LastDevicesOf(g.Pair.To)[from]
 	if l.Name == "" {
 		return false
 	}

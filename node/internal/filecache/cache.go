@@ -19,6 +19,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/async/wake"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
@@ -119,9 +120,12 @@ func (c *Cache) FileOf(f *ordering.File) *chat.File {
 // OnCommit is called after a commit. It starts downloading the small files of the new lines, schedules the carrying
 // of large ones, and tracks the delivery of our own files.
 func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
+	deleted := deletedByAdmins(w)
 	for i := range w.Entries {
 		if e := &w.Entries[i]; e.Line != nil {
-			c.fetchSmall(r, e.Entry.Origin.Device, e.Line.File)
+			if !deleted[e.Entry.ID()] {
+				c.fetchSmall(r, e.Entry.Origin.Device, e.Line.File)
+			}
 			c.Deliveries.came(r, e.Entry, e.Line.File)
 			if isLarge(e.Line.File) || e.Entry.Kind == ordering.LineDeleted {
 				c.ScheduleCarrying()
@@ -130,7 +134,9 @@ func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 	}
 	for i := range w.Opened {
 		o := &w.Opened[i]
-		c.fetchSmall(r, o.ID.Origin.Device, o.Line.File)
+		if !deleted[o.ID] {
+			c.fetchSmall(r, o.ID.Origin.Device, o.Line.File)
+		}
 		if o.Line.File == nil {
 			continue
 		}
@@ -141,6 +147,18 @@ func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 			c.Deliveries.came(r, e, o.Line.File)
 		}
 	}
+}
+
+// deletedByAdmins returns the messages that a decision in w deletes. Their files are not worth a download, although the
+// files that are here already stay until the deletion is final.
+func deletedByAdmins(w *storage.Write) map[ordering.EntryID]bool {
+	deleted := make(map[ordering.EntryID]bool)
+	for i := range w.Entries {
+		if d, _ := entrytext.DecisionIn(w.Entries[i].Entry); d.Deed == ordering.Delete {
+			deleted[d.Message] = true
+		}
+	}
+	return deleted
 }
 
 // fetchSmall downloads f automatically if it is below the room's size limit. A daily quota per author keeps
@@ -189,12 +207,17 @@ func (c *Cache) FetchWaiting(r *replica.Room) {
 		if err != nil && ctx.Err() == nil {
 			r.Log.Warn("could not look for files", "err", err)
 		}
-		for i := range rows {
-			if row := &rows[i]; !c.isDeleted(ctx, r, row) {
-				c.fetchSmall(r, row.ID.Origin.Device, row.Line.File)
-			}
-		}
+		c.fetchSmallOf(ctx, r, rows)
 	})
+}
+
+// fetchSmallOf calls fetchSmall for the messages that are not deleted.
+func (c *Cache) fetchSmallOf(ctx context.Context, r *replica.Room, messages []storage.Row) {
+	for i := range messages {
+		if row := &messages[i]; !c.isDeleted(ctx, r, row) {
+			c.fetchSmall(r, row.ID.Origin.Device, row.Line.File)
+		}
+	}
 }
 
 // Resume restarts the downloads that were unfinished at shutdown, and deletes files that no message refers to.
@@ -215,9 +238,7 @@ func (c *Cache) Resume(ctx context.Context) {
 				c.Fetch(r, f.message.Origin.Device, &ordering.File{ID: ordering.Hash(f.id), Size: uint64(f.size)})
 			}
 		}
-		for i := range rows {
-			c.fetchSmall(r, rows[i].ID.Origin.Device, rows[i].Line.File)
-		}
+		c.fetchSmallOf(ctx, r, rows)
 	}
 	c.Deliveries.resumed.Store(true)
 	for _, r := range c.rooms.All() {

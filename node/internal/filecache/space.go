@@ -22,20 +22,29 @@ type keptFile struct {
 	name    string
 	size    int64 // bytes
 	used    time.Time
+	deleted bool // the message is deleted, but the file stays for another room, or until the deletion is final
 }
 
-// kept returns a room's locally stored attachments, each with the first message that refers to it.
+// kept returns a room's locally stored attachments, each with the first message that refers to it. It prefers a
+// message that is not deleted.
 func (c *Cache) kept(ctx context.Context, r *replica.Room) ([]keptFile, error) {
 	var all []keptFile
-	seen := make(map[files.ID]bool)
+	position := make(map[files.ID]int)
 	for row, err := range c.host.Store.AllFiles(ctx, r.ID) {
 		if err != nil {
 			return nil, err
 		}
 		id := files.ID(row.Line.File.ID)
-		if size, used, here := c.Store.Used(id); here && !seen[id] && row.Kind.Said() {
-			seen[id] = true
-			all = append(all, keptFile{r, row.ID, id, row.Line.File.Name, size, used})
+		size, used, here := c.Store.Used(id)
+		if !here || !row.Kind.Said() {
+			continue
+		}
+		f := keptFile{r, row.ID, id, row.Line.File.Name, size, used, c.isDeleted(ctx, r, &row)}
+		if i, isListed := position[id]; !isListed {
+			position[id] = len(all)
+			all = append(all, f)
+		} else if all[i].deleted {
+			all[i] = f
 		}
 	}
 	return all, nil
@@ -65,6 +74,7 @@ func (c *Cache) Space(ctx context.Context, mailbox []chat.KeptRoom) (chat.Space,
 		if err != nil {
 			return s, err
 		}
+		kept = slices.DeleteFunc(kept, func(f keptFile) bool { return f.deleted })
 		for _, f := range kept {
 			room.Files += f.size
 		}

@@ -209,7 +209,9 @@ func (g *Registry) Outsiders(v *roomview.View) (titles []string) {
 			as := r.View().Authors
 			return as.IsOwnDevice(m.Device, v.Pair.Own) || as.IsOwnDevice(m.Device, v.Pair.Other)
 		}
-		if !v.Ours(m.Device) && !v.LetInByUs(m.Device) && !slices.ContainsFunc(g.All(), signed) {
+		owner, _ := v.OwnerOf(m.Device) // also a device that has not come yet, if a linked one has claimed it
+		isKnown := v.Ours(m.Device) || v.LetInByUs(m.Device) || owner.Person == v.Pair.Other
+		if !isKnown && !slices.ContainsFunc(g.All(), signed) {
 			titles = append(titles, v.Titles[m.Device])
 		}
 	}

@@ -77,7 +77,7 @@ func (r *Room) ClaimEntries(d ordering.DeviceKey) []*PendingEntry {
 	_, isClaimed := v.Claimants[d]
 	consent, given := r.People.Linked.Book().Consent(d, r.Host.Device)
 	isOwnerKnown := hasOwner || isClaimed
-	if isOwnerKnown || !given || v.Private() {
+	if isOwnerKnown || !given {
 		return nil
 	}
 	p := ordering.Payload{Name: r.Host.NodeID, Text: hex.EncodeToString(slices.Concat(d[:], consent[:]))}
