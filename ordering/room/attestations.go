@@ -17,11 +17,9 @@ type attestations struct {
 	due     time.Time                   // when this replica has to attest again; zero means never
 
 	// On a member:
-	proven  *proof    // the furthest attestation that the final list has reached, or nil
-	awaited *proof    // the last attestation that was ahead of the final list, or nil
-	changed bool      // proven or awaited is not yet on disk
-	index   uint64    // the final index at the last Ready
-	grownAt time.Time // when that index last changed
+	proven  *proof // the furthest attestation that the final list has reached, or nil
+	awaited *proof // the last attestation that was ahead of the final list, or nil
+	changed bool   // proven or awaited is not yet on disk
 
 	signedToStop bool // this replica is about to stop, and has stored an attestation of its own
 }

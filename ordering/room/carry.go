@@ -13,8 +13,8 @@ import (
 // of its final list. A member without a seat stores that attestation, and forwards it to members that have less.
 
 const (
-	attestQuiet    = time.Second // how long the final list must be unchanged before members get an attestation
-	attestInterval = time.Minute // in a large room, the minimum interval between attestations to one member
+	attestInterval      = time.Second // the minimum interval between attestations to one member
+	largeAttestInterval = time.Minute // the same in a large room
 
 	// snapshotDelay is how long a member waits for records before it uses an attested snapshot. Installing a snapshot
 	// costs more, and a seat holder may be sending the records (P5).
@@ -169,12 +169,8 @@ func (l *ledger) trusts(a *ordering.Attestation) bool {
 	return l.log.MayHaveSeat(a.From.Device) && !isOfEarlierInstance
 }
 
-// passOn sends an attestation to each member that needs one, as soon as the final list has stopped growing or either side
-// is about to stop.
+// passOn sends an attestation to each member that needs one, when that is due.
 func (as *attestations) passOn() {
-	if as.index != as.list.Index() {
-		as.index, as.grownAt = as.list.Index(), as.now
-	}
 	if as.frozen() || as.peers.awaitsSuccessor() {
 		return
 	}
@@ -267,19 +263,19 @@ func (as *attestations) attestationDue(p *peer) time.Time {
 	if endsSoon || as.attestsOnMeeting(p) {
 		return as.now
 	}
-	// On a new connection, the peer first reports whether it hears a leader.
-	due := latest(as.grownAt, p.since).Add(attestQuiet)
+	interval := attestInterval
 	if as.isLarge() {
-		return latest(due, p.attested.at.Add(attestInterval))
+		interval = largeAttestInterval
 	}
-	return due
+	// On a new connection, the peer first reports whether it hears a leader.
+	return latest(p.since.Add(attestInterval), p.attested.at.Add(interval))
 }
 
 // attestsOnMeeting reports whether p gets an attestation without delay, because it has just connected. The proof then
 // arrives with the entries that p has missed, even if the connection ends soon. A long catch-up comes first, since the
 // attestation would make p install a snapshot.
 func (as *attestations) attestsOnMeeting(p *peer) bool {
-	isFirst := p.attested.at.IsZero() && as.now.Sub(p.since) < attestQuiet+p.replyLag()
+	isFirst := p.attested.at.IsZero() && as.now.Sub(p.since) < attestInterval+p.replyLag()
 	isFarBehind := p.catchUpClock > p.ahead+longHistory
 	return isFirst && !isFarBehind && !as.isLarge()
 }

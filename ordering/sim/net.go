@@ -70,6 +70,9 @@ func (n *node) send(m room.Envelope) {
 	if session == 0 || n.withholds(m) || n.withholdsPush(m.Msg) {
 		return
 	}
+	if _, isAttestation := m.Msg.(*ordering.Attestation); isAttestation && w.losesAttestations {
+		return
+	}
 	n.sendOverLink(to, session, n.forgeFor(to, m.Msg))
 }
 

@@ -68,6 +68,13 @@ var patches = []struct {
 		scene: "p15_short_meeting",
 	},
 	{
+		bug:   "P15: the attestation of a single message waits for a second",
+		file:  "room/carry.go",
+		right: "p.attested.at.Add(interval))",
+		wrong: "latest(p.attested.at, as.now.Truncate(interval)).Add(interval))",
+		scene: "p15_crash_after_a_message",
+	},
+	{
 		bug:   "P15: a member that leaves gets no last attestation",
 		file:  "room/carry.go",
 		right: "return hasLeft &&",

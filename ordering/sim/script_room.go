@@ -25,7 +25,8 @@ func (midpointSource) Uint64() uint64 { return 1<<63 - 1 }
 //	room n1 n2 n3 n4 absent=n4 stable=1s hold=2s
 //
 // The first node is the creator, and a higher number means a higher rank. mutant=NAME injects that bug into
-// all replicas. The command returns once the voter set is complete and the highest-ranking voter leads.
+// all replicas. attestations=off loses every attestation, so that a scene can test a rule that P15 would hide. The
+// command returns once the voter set is complete and the highest-ranking voter leads.
 func (s *script) room(args []string) error {
 	o := parseArgs(args)
 	p, err := parsePlan(o)
@@ -37,6 +38,7 @@ func (s *script) room(args []string) error {
 		return fmt.Errorf("%w; the lab also takes ordering=both", err)
 	}
 	absent := o.key("absent")
+	losesAttestations := o.key("attestations") == "off"
 	rule := o.key("mutant")
 	bug := cmp.Or(s.mutantNames[rule], mutant.Mutant(rule))
 	if bug != mutant.None && !slices.Contains(mutant.All(), bug) {
@@ -54,6 +56,7 @@ func (s *script) room(args []string) error {
 	w := s.w
 	w.epochs.initialMode = begins
 	w.rec = s.rec
+	w.losesAttestations = losesAttestations
 	for i, name := range o.words {
 		number, err := strconv.Atoi(strings.TrimPrefix(name, "n"))
 		if err != nil || name != "n"+strconv.Itoa(number) || s.find(name) != nil {

@@ -116,6 +116,8 @@ type World struct {
 	alwaysClass     bool           // the class rule is on for the whole run
 	story           Story          // set only by Apart
 	rec             *recorder      // set only by Record
+
+	losesAttestations bool // set only by a script
 }
 
 // plan holds the seed-derived parameters other than the faults.
