@@ -177,9 +177,16 @@ func (in *install) proceed() {
 		in.exchange.scheduleFetch()
 	case uint64(len(in.order)) == in.state.Index-in.base:
 		in.finish()
+	case in.isRefused():
+		in.retryAt = time.Time{}
 	case !in.busy:
 		in.fetch()
 	}
+}
+
+// isRefused reports whether asking for the list again is useless, because only members are served.
+func (in *install) isRefused() bool {
+	return in.failed != (ordering.DeviceKey{}) && in.peers.former(in.cfg.Self.Device)
 }
 
 // wake cancels the retry delay, unless it is due to a failed fetch of the list.
