@@ -147,3 +147,31 @@ func TestDirectConversationReachesASecondComputerAfterTheSharedGroupIsLeft(t *te
 		})
 	}
 }
+
+func TestAcceptanceReachesASecondComputerThroughAMember(t *testing.T) {
+	t.Parallel()
+	for _, hasRequest := range []bool{false, true} {
+		t.Run(fmt.Sprint("has the request: ", hasRequest), func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				desk, laptop, ana, cid := bobWithTwoComputers(t)
+				var room string
+				ana.workAlone(func() { room, _ = ana.writeTo("Bob", "hello") })
+				meetBriefly(ana, desk)
+				if hasRequest {
+					meetBriefly(ana, laptop)
+				}
+				desk.workAlone(func() {
+					desk.succeeds(desk.AnswerRequest(t.Context(), room, true))
+					time.Sleep(time.Second)
+				})
+				meetBriefly(desk, cid)
+				meetBriefly(cid, laptop)
+
+				switchOn(laptop, ana)
+				laptop.untilDirect(room, "", "hello")
+				ana.untilDirect(room, "", "hello")
+			})
+		})
+	}
+}

@@ -452,3 +452,22 @@ func TestMemberWhoHasLeftPassesOnTheReceiptsOfOthers(t *testing.T) {
 		cai.untilReadBy(id, "Ben")
 	})
 }
+
+func TestReadingOnesOwnRenameDoesNotDeliverIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		meetBriefly(bob, ana) // Ana stops last, and keeps the vote
+		ana.workAlone(func() {
+			room := ana.state(lobby).ID
+			ana.succeeds(ana.RenameRoom(t.Context(), room, "Family"))
+			time.Sleep(time.Second)
+			ana.succeeds(ana.MarkRead(t.Context(), room, ana.state(room).Last.Position))
+			time.Sleep(receiptTime)
+			if last := ana.state(room).Last; last.Received != 1 {
+				t.Errorf("%d members are said to have the %s line", last.Received, last.Kind)
+			}
+		})
+	})
+}

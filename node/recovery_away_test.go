@@ -41,6 +41,61 @@ func TestRecoveryKeepsAMessageThatOnlyItsReaderCarries(t *testing.T) {
 	})
 }
 
+// letsIn starts a stopped node, lets a new one join the lobby through it, and stops both.
+func (r *rig) letsIn(name string) *rig {
+	switchOn(r)
+	newcomer := start(r.t, loopback(r.t, name))
+	newcomer.join(r.invite(chat.InviteOptions{}))
+	time.Sleep(meetingTime)
+	switchOff(newcomer, r)
+	return newcomer
+}
+
+func TestRecoveryKeepsTheMessagesOfARemovedVoterThatMembersHaveSeen(t *testing.T) {
+	t.Parallel()
+	for _, carrier := range []string{"Cid", "Cid without an answer", "Bob"} {
+		t.Run(carrier, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := allOff(t, "Ana", "Dan") // the last member to stop has the vote
+				ana, dan := nodes[0], nodes[1]
+				cid := ana.letsIn("Cid")
+				meetBriefly(cid, dan)
+				dan.workAlone(func() { dan.tell("by Dan") })
+				ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Dan")) })
+				meetBriefly(ana, cid)
+				ana.workAlone(func() {
+					time.Sleep(time.Minute)
+					ana.succeeds(ana.RecoverRoom(t.Context(), lobby))
+					ana.tell("by Ana")
+					time.Sleep(time.Minute)
+				})
+
+				want := []string{"by Ana", "by Dan"}
+				switchOn(cid, dan)
+				time.Sleep(time.Minute)
+				cid.wantText("by Dan")
+				if carrier != "Cid without an answer" {
+					want = append(want, "by Cid")
+					cid.tell("by Cid")
+				}
+				switchOff(dan, cid)
+				last := cid
+				if carrier == "Bob" {
+					last = cid.letsIn("Bob")
+				}
+				switchOn(ana, last)
+				last.host.Net.Meet(ana.Addrs())
+				time.Sleep(2 * time.Minute)
+				for _, text := range want {
+					ana.wantText(text)
+					last.wantText(text)
+				}
+			})
+		})
+	}
+}
+
 func TestRoomAdvisesNoRecoveryWhileAnAbsentMemberMayHaveTheRemovedVote(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

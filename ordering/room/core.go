@@ -310,6 +310,16 @@ func (c *Core) Receive(now time.Time, from ordering.DeviceKey, run ordering.Veri
 	return c.accept(now, from, run, true)
 }
 
+// Salvage handles a run from a copy of the room that was set aside. That copy had accepted the run, so this replica does
+// too, even if its author was removed and nothing links to it (H6).
+func (c *Core) Salvage(now time.Time, run ordering.Verified) error {
+	err := c.accept(now, c.cfg.Self.Device, run, true)
+	if c.finality != nil {
+		c.finality.acceptNamed([]ordering.Ref{run.Run().Last().Ref()})
+	}
+	return err
+}
+
 // Pulled handles a run received in response to a Fetch.
 func (c *Core) Pulled(now time.Time, from ordering.DeviceKey, run ordering.Verified) error {
 	return c.accept(now, from, run, false)

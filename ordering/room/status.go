@@ -45,6 +45,15 @@ type sentStatus struct {
 func (st *statusExchange) of(to ordering.Origin) ordering.ReplicaStatus {
 	s := st.own()
 	s.Seen = st.seen(to, st.peers.knownOf(to))
+	return st.withoutSeatForStranger(s, to.Device)
+}
+
+// withoutSeatForStranger removes the proof of our seat from a status for a device whose Admit has not arrived yet. The
+// proof of a recovery would make that device start over (P11), and then it could not supply its Admit any more.
+func (st *statusExchange) withoutSeatForStranger(s ordering.ReplicaStatus, d ordering.DeviceKey) ordering.ReplicaStatus {
+	if !st.peers.mayOrder(d) && !st.peers.former(d) {
+		s.Seat = ""
+	}
 	return s
 }
 
@@ -316,6 +325,7 @@ func (st *statusExchange) dueAt(p *peer, now ordering.ReplicaStatus) time.Time {
 		return time.Time{}
 	}
 	now.Seen = st.seen(last.Seen.Origin, st.peers.knownOf(last.Seen.Origin))
+	now = st.withoutSeatForStranger(now, p.device)
 	now.Attested = last.Attested // not worth a status, since the sender of an attestation remembers it
 	isWithDigest := p.digest.Equal(st.now)
 	stillFollows := namesOtherLeader(&last) && now.Leader != st.cfg.Self

@@ -244,6 +244,9 @@ order again, if restoring a backup has left them with two different orders.
 			return nil
 		}
 		lost := strings.Join(status.Warnings[i].Members, ", ")
+		if former := status.Warnings[i].Former; len(former) > 0 { // Members may only have taken over these votes
+			lost = strings.Join(former, ", ")
+		}
 		if status.Warnings[i].Kind == chat.WarnOldVoter {
 			lost = "the earlier copy of " + cmp.Or(lost, "this node")
 		}

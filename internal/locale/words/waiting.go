@@ -314,4 +314,4 @@ func Returned(names []string, enough int) string {
 }
 
 // Split describes [chat.WaitSplit].
-const Split = "The members do not all have the same final order. That can happen after a backup was restored."
+const Split = "The members do not all have the same final order. That can happen after a backup was restored, or until a recovery has reached everybody."

@@ -204,6 +204,7 @@ func (ds *Devices) Accepted(ctx context.Context, room ordering.RoomID, p orderin
 	}
 	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
 		b.Restate(people.ChoiceOf(people.ChoiceRoom, room), people.Chosen, now)
+		b.Set(people.ChoiceOf(people.ChoiceAccepted, room), people.Chosen, now)
 		b.Restate(people.ChoiceOf(people.ChoiceRefused, p), "", now)
 	})
 }
@@ -266,6 +267,8 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 		return true, ds.node.Block(ctx, id, naming.Shown(value, ""), e.At)
 	case kind == people.ChoiceRefused:
 		return true, ds.followRefusal(ctx, id, value)
+	case kind == people.ChoiceAccepted && r != nil:
+		return true, r.Refresh(ctx)
 	case kind == people.ChoiceMailbox:
 		return true, ds.node.FollowMailbox(ctx, id, value)
 	case kind == people.ChoiceNotify && inside:
@@ -287,7 +290,7 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	case kind == people.ChoiceRoom && r != nil && !r.View().IsLeft():
 		return true, ds.followLeave(ctx, r, e.At)
 	}
-	return kind == people.ChoiceRoom || kind == people.ChoiceLateRefusal, nil
+	return kind == people.ChoiceRoom || kind == people.ChoiceLateRefusal || kind == people.ChoiceAccepted, nil
 }
 
 // isStaleRefusal reports whether a linked device has refused the request for a direct conversation that the person has

@@ -108,7 +108,8 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 		m.Received = max(m.Received, 2)
 	}
 	// Read receipts are stored and relayed, so they cover members that this node has not met since its start.
-	if m.Received <= len(v.Readers) {
+	// An administrator's line names no sender, so the receipt of its own author would count.
+	if m.SenderID != "" && m.Received <= len(v.Readers) {
 		m.Received = max(m.Received, 1+v.MembersWhoRead(m))
 	}
 	if m.AwaitsReader() {

@@ -84,6 +84,7 @@ const (
 	ChoiceVerified = "verified" // has the value [Chosen] while a person is verified
 	ChoiceBlocked  = "blocked"  // the name of a person who is blocked
 	ChoiceRefused  = "refused"  // until when a person's requests are ignored, in Unix milliseconds
+	ChoiceAccepted = "accepted" // has the value [Chosen] once the person has accepted a room's request
 	ChoiceMailbox  = "mailbox"  // a mailbox's mode of use and its link
 	// ChoiceLateRefusal has the value [Chosen] if the person refused a room's request after accepting it on another device.
 	ChoiceLateRefusal = "laterefusal"

@@ -280,7 +280,7 @@ func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
 		case l.state.core.Graph().Holds(run.Last().ID()) || !holdsDeps(l.state.core.Graph(), run):
 			answer <- nil
 		default:
-			l.transfers.refused(l.state.core.Receive(l.Host.Now(), l.state.self.Device, v))
+			l.transfers.refused(l.state.core.Salvage(l.Host.Now(), v))
 			l.outbox.waits = append(l.outbox.waits, func(err error) { answer <- err })
 		}
 	})

@@ -88,7 +88,8 @@ func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
 		p.Hosts[m.Device] = vs.state.core.Graph().HostsOf(m.Device)
 	}
 	p.Blocked = vs.People.Blocks.Has(p.Other)
-	p.Agreed = p.Began || v.Authors.Joined(p.Own) || vs.Directs.Trusts(p.Own, p.Other)
+	isAcceptedOnAnyDevice := vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceAccepted, vs.ID)].Value == people.Chosen
+	p.Agreed = p.Began || v.Authors.Joined(p.Own) || isAcceptedOnAnyDevice || vs.Directs.Trusts(p.Own, p.Other)
 	return p
 }
 
