@@ -28,7 +28,8 @@ func (s *screen) mayHaveExpired(m *message) bool {
 		return false
 	}
 	c := m.at(s.device)
-	if !c.isRecipient || s.device.aheadUntil.After(m.written) {
+	// A removed voter still fetches messages. Like a newcomer, it shows them only for what remains of the author's period.
+	if !c.isRecipient || s.model.removed[s.device.person] || s.device.aheadUntil.After(m.written) {
 		return true
 	}
 	hadWrongDate := func(d *device) bool { return d.wrongDateUntil.After(m.written) }

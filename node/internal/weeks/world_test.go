@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/netip"
+	"slices"
 	"strconv"
 	"testing"
 	"testing/synctest"
@@ -93,10 +94,16 @@ func (w *world) reunite() {
 		})
 	}
 	w.settle(step{})
+	if slices.ContainsFunc(w.screens(), (*screen).isUnansweredRequest) { // it has arrived since the last prompts
+		w.answerPrompts()
+		w.settle(step{})
+	}
 	if w.recovered { // devices that fetch a room again and again can agree for a moment
 		w.rest(step{args: []string{restPeriod.String()}})
 	}
 }
+
+func (s *screen) isUnansweredRequest() bool { return s.Waiting.Reason == chat.WaitRequest }
 
 // settle waits until the devices that can reach each other have exchanged everything.
 func (w *world) settle(step) bool {
