@@ -63,6 +63,7 @@ func (w *world) play(s story) {
 	// Every story ends with a reunion, and with another one after all timers and the limit of delivery have passed.
 	w.reunite()
 	if w.hasTimedMessages() {
+		w.pass(connectTime) // a sender's timer starts only when the news of a download has reached it
 		w.switchOff(chat.DeliveryLimit + 10*day)
 		w.reunite()
 		w.await("expired messages disappear everywhere", w.allExpired)
