@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-// In these tests, Bob leaves and returns on two computers that are never on together. Ana and Cid carry the news.
+// In these tests, Bob has two computers that are never on together. Ana and Cid carry the news.
 
 func bobWithTwoComputers(t *testing.T) (desk, laptop, ana, cid *rig) {
 	nodes := acquainted(t, "Ana", "Bob", "Cid")

@@ -1,7 +1,9 @@
 package node
 
 import (
+	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -147,5 +149,22 @@ func TestCountOfRecipientsSurvivesARestart(t *testing.T) {
 				t.Errorf("%d members have the message", got)
 			}
 		})
+	})
+}
+
+func TestRemovedMemberIsToldToAskTheAdministratorWhoRemovedIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		ana.workAlone(func() { ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Cid")) })
+		meetBriefly(ana, cid)
+		cid.workAlone(func() { cid.succeeds(cid.RemoveMember(t.Context(), lobby, "Bob")) })
+		switchOn(cid, bob)
+		time.Sleep(meetingTime)
+		_, err := bob.Send(t.Context(), chat.Draft{Room: lobby, Text: "hello?"})
+		if refusal, ok := errors.AsType[*chat.Error](err); !ok || !strings.Contains(refusal.Hint, "ask Cid for") {
+			t.Errorf("got %+v", refusal)
+		}
 	})
 }

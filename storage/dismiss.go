@@ -85,8 +85,8 @@ func (s *Store) SkipSender(ctx context.Context, room ordering.RoomID, sender ord
 }
 
 // UnskipSender makes the messages of one person unread again that were left out of the count, and that the user has not
-// read past. It affects none whose Lamport timestamp is afterTS or lower.
-func (s *Store) UnskipSender(ctx context.Context, room ordering.RoomID, sender ordering.PersonKey, afterTS uint64) error {
+// read past. It leaves out those for which isHistory is true.
+func (s *Store) UnskipSender(ctx context.Context, room ordering.RoomID, sender ordering.PersonKey, isHistory func(*Row) bool) error {
 	const text = `SELECT ` + rowColumns + ` FROM entries e INDEXED BY lines_shown
 		WHERE room = ` + roomNum + ` AND hidden = 0 AND about IS NULL AND was_read <> ?4
 			AND place < ?5 AND place > (SELECT seen_final FROM rooms WHERE id = ?1)
@@ -100,7 +100,7 @@ func (s *Store) UnskipSender(ctx context.Context, room ordering.RoomID, sender o
 		if err != nil || len(rows) == 0 {
 			return err
 		}
-		if err := s.unskip(ctx, room, rows, afterTS); err != nil {
+		if err := s.unskip(ctx, room, rows, isHistory); err != nil {
 			return err
 		}
 		before = rows[len(rows)-1].Place()
@@ -108,12 +108,12 @@ func (s *Store) UnskipSender(ctx context.Context, room ordering.RoomID, sender o
 }
 
 // unskip is UnskipSender for one page of lines.
-func (s *Store) unskip(ctx context.Context, room ordering.RoomID, rows []Row, afterTS uint64) error {
+func (s *Store) unskip(ctx context.Context, room ordering.RoomID, rows []Row, isHistory func(*Row) bool) error {
 	return s.do(ctx, "count the lines of a person again", func(t *writer) {
 		num := t.room(room)
 		for _, row := range rows {
 			isMessage := row.Kind.Said() && !row.Dismissed && !row.Line.Empty()
-			if isMessage && row.TS > afterTS {
+			if isMessage && !isHistory(&row) {
 				t.markUnread(num, int64(row.Arrival))
 			}
 		}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"strings"
 	"time"
 
 	"tertulia/chat"
@@ -146,9 +145,9 @@ func (o *outbox) closed() error {
 	case o.View().Room.Waiting.Unlinked:
 		return ErrUnlinked
 	case o.state.isRemoved() && o.state.meta.State != string(chat.Joining):
-		v := o.View()
-		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.TitleOf(o.state.removedBy()), name).
-			WithHint("Only an administrator can let you in again: ask %s for a new invite.", strings.Join(v.Admins(), " or "))
+		remover := o.View().TitleOf(o.state.removedBy()) // a removed device does not learn who the administrators are now
+		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", remover, name).
+			WithHint("Only an administrator can let you in again: ask %s for a new invite.", remover)
 	case o.state.meta.Reason == roomview.ReasonMerging || o.state.meta.Reason == roomview.ReasonMerged:
 		return chat.Errorf(chat.CodeBusy,
 			"The message was not sent, because your two conversations with %s have just been merged.", name).

@@ -387,7 +387,10 @@ func (r *Room) SkipSender(ctx context.Context, sender ordering.PersonKey) error 
 func (r *Room) UnskipSender(ctx context.Context, sender ordering.PersonKey) error {
 	return r.calls.do(ctx, func() error {
 		p := r.presence
-		if err := r.Host.Store.UnskipSender(ctx, r.ID, sender, p.admittedAt(r.device)); err != nil {
+		isHistory := func(row *storage.Row) bool {
+			return row.TS <= p.admittedAt(r.device) && r.core.Graph().SeemsOlder(row.ID, row.WallMS, r.device)
+		}
+		if err := r.Host.Store.UnskipSender(ctx, r.ID, sender, isHistory); err != nil {
 			return err
 		}
 		p.applied = nil
