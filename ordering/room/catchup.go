@@ -184,7 +184,8 @@ func (in *install) proceed() {
 	}
 }
 
-// isRefused reports whether asking for the list again is useless, because only members are served.
+// isRefused reports whether this device is a former member whose request for the final list has failed. Peers serve
+// that list only to members, so another request would fail too.
 func (in *install) isRefused() bool {
 	return in.failed != (ordering.DeviceKey{}) && in.peers.former(in.cfg.Self.Device)
 }

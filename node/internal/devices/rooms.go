@@ -58,14 +58,16 @@ func (ds *Devices) admitToDirects(ctx context.Context, tried map[deviceInRoom]bo
 	for _, r := range ds.rooms.All() {
 		v := r.View()
 		isAccepted := v.Pair.Kind == chat.Direct && v.Pair.Agreed && v.Authors.Joined(v.Pair.Other)
-		if !isAccepted || !isStaying(v) || v.MayTalk() != nil || ds.LeftElsewhere(r.ID) {
+		isOpen := isStaying(v) && v.MayTalk() == nil && !ds.LeftElsewhere(r.ID)
+		if !isAccepted || !isOpen {
 			continue
 		}
 		for _, linked := range b.Linked() {
 			d, attempt := linked.Key, deviceInRoom{linked.Key, r.ID}
 			_, isRemovable := b.Consent(d, ds.host.Device)
 			isMissing := !v.Member[d] && !v.Former(d) && ds.host.Connections.Silent(d)
-			if !isRemovable || !isMissing || tried[attempt] || ds.sharesGroup(d, v.Pair.Other) {
+			mayAdmit := isRemovable && isMissing && !tried[attempt]
+			if !mayAdmit || ds.sharesGroup(d, v.Pair.Other) {
 				continue
 			}
 			tried[attempt] = true

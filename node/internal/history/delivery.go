@@ -108,7 +108,7 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 		m.Received = max(m.Received, 2)
 	}
 	// Read receipts are stored and relayed, so they cover members that this node has not met since its start.
-	// An administrator's line names no sender, so the receipt of its own author would count.
+	// A line such as a rename of the room has no SenderID, so its author's own receipt would count as a delivery.
 	if m.SenderID != "" && m.Received <= len(v.Readers) {
 		m.Received = max(m.Received, 1+v.MembersWhoRead(m))
 	}

@@ -55,7 +55,8 @@ func (ls *lines) leaveLineOf(person ordering.PersonKey, isOwn func(ordering.Devi
 				return nil, err
 			}
 			isOwnLeave := row.Kind == ordering.LineLeft && row.ClientKey == person
-			if isOwnLeave && (newest == nil || row.TS > newest.TS) && !isUndone(&row) {
+			isNewest := newest == nil || row.TS > newest.TS
+			if isOwnLeave && isNewest && !isUndone(&row) {
 				newest = &row
 			}
 		}
