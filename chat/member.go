@@ -23,8 +23,8 @@ type Member struct {
 	LetInBy     string    // administrator who approved the join; "" if no approval was needed
 	Seen        time.Time // when last connected; zero if connected now or never
 	Settles     bool      // designated as a voter; see SettleOptions
-	// Leaving reports that the person has left the room on another device. This device is a member until it learns of
-	// that.
+	// Leaving reports that the person has left the room, or was removed from it, on another device. This device is a
+	// member until it learns of that, or is removed too.
 	Leaving bool
 }
 

@@ -176,6 +176,41 @@ func TestRemovalIncludesADeviceThatWasLinkedAtTheSameTime(t *testing.T) {
 	})
 }
 
+func TestInviterIsWarnedIfTheRemovalOfAMissedDeviceEndsItsInvite(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, desk := nodes[0], nodes[1], nodes[2]
+		invite := func() { must(ana.Invite(t.Context(), chat.InviteOptions{Room: lobby}))(t) }
+		wantNoWarning := func(when string) {
+			if _, isWarned := ana.warned(chat.WarnInviteEnded); isWarned {
+				t.Errorf("Ana is warned %s", when)
+			}
+		}
+		switchOn(desk)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop)
+		meetBriefly(bob, laptop)
+		ana.workAlone(func() {
+			invite()
+			ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+			wantNoWarning("about her own removal")
+			invite()
+		})
+
+		meetBriefly(ana, bob)
+		ana.workAlone(func() {
+			ana.wantWarningInView(chat.WarnInviteEnded)
+			if of, _ := ana.warned(chat.WarnInviteEnded); of != "Cid" {
+				t.Errorf("the warning names %q", of)
+			}
+			invite()
+			wantNoWarning("after a new invite")
+		})
+	})
+}
+
 func TestReadmittedMemberConnectsWithOneThatMissedTheAppointmentOfTheAdmitter(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -288,6 +323,12 @@ func TestMemberStopsServingADeviceOfARemovedPersonBeforeTheAdministratorKnowsIt(
 		laptop.workAlone(func() {
 			if slices.ContainsFunc(laptop.lines(), func(m chat.Message) bool { return m.Text == "secret" }) {
 				t.Error("the laptop got a message after the removal")
+			}
+		})
+
+		bob.workAlone(func() {
+			if people := bob.state(lobby).Members; people != 3 {
+				t.Errorf("Bob counts %d people after Cid's removal", people)
 			}
 		})
 

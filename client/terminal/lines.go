@@ -100,7 +100,7 @@ func MemberWords(m chat.Member) string {
 		text += ", a linked device"
 	}
 	if m.Leaving {
-		text += ", has left, but this device does not know yet"
+		text += ", no longer a member, but this device does not know yet"
 	}
 	if m.LetInBy != "" {
 		text += ", let in by " + Escape(m.LetInBy)

@@ -21,7 +21,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		chat.WarnNoNetwork, chat.WarnFirewall:
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
-		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain:
+		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain, chat.WarnInviteEnded:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -147,6 +147,9 @@ func trustWarning(w chat.Warning) (message, hint string) {
 			people)
 		hint = "If they should stay, an administrator must send them a new invite (tertulia invite)."
 		return message, hint
+	case chat.WarnInviteEnded:
+		message = fmt.Sprintf("Your newest invite no longer works: another computer of %s turned up and was removed too.", people)
+		return message, "If somebody still needs the invite, send them a new one (tertulia invite)."
 	case chat.WarnUninvited:
 		message = fmt.Sprintf("New messages no longer reach %s: they joined through a member who had already been removed.", people)
 		hint = "Send them a new invite (tertulia invite), or have an administrator remove them (tertulia members remove)."

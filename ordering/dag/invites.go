@@ -200,6 +200,39 @@ func (m *membership) openInvites() (list []Invite) {
 	return list
 }
 
+// LostInvite is an invite that a removal has ended before it was used up.
+type LostInvite struct {
+	ordering.Invite
+
+	TS      uint64             // the Lamport timestamp of the invite
+	Removed ordering.DeviceKey // the device whose removal ended the invite
+	EndedMS int64              // the wall clock of that removal
+}
+
+// LostInvite returns the newest invite of author that is not used up, if a later removal has ended it.
+func (g *Graph) LostInvite(author ordering.DeviceKey) (lost LostInvite, isLost bool) {
+	m := &g.members
+	newest := -1
+	for i, f := range m.where(m.all, func(f *fact) bool { return f.kind == ordering.KindInvite && f.author == author }) {
+		if f.invite.Uses == 0 || m.used(m.all, f.invite.Key) < f.invite.Uses {
+			newest = i
+		}
+	}
+	if newest < 0 {
+		return lost, false
+	}
+	made := &m.list[newest]
+	if !m.ended(m.all, newest) || m.revoked(m.all, made.invite.Key) {
+		return lost, false
+	}
+	for i, removal := range m.where(m.all, (*fact).removes) {
+		if removal.past.has(newest) && m.inEffect(m.all, i) {
+			return LostInvite{Invite: made.invite, TS: made.at.TS, Removed: removal.device, EndedMS: removal.wallMS}, true
+		}
+	}
+	return lost, false
+}
+
 // used returns how many devices an invite has admitted.
 func (m *membership) used(set *facts, key ordering.InviteKey) (n uint32) {
 	for range m.where(set, func(f *fact) bool { return f.kind == ordering.KindAdmit && f.invite.Key == key }) {

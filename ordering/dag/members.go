@@ -157,6 +157,18 @@ func (g *Graph) Removal(d ordering.DeviceKey) (at ordering.Ref, removed bool) {
 	return g.members.list[list[len(list)-1]].ref(), true
 }
 
+// RemovedAt returns the Lamport timestamp of the newest removal of d, or 0 if d was never removed or was readmitted.
+func (g *Graph) RemovedAt(d ordering.DeviceKey) (ts uint64) {
+	list, out := g.members.removals(g.members.all, d)
+	if !out {
+		return 0
+	}
+	for _, i := range list {
+		ts = max(ts, g.members.list[i].at.TS)
+	}
+	return ts
+}
+
 // Invite is an invite that is neither revoked nor used up. It may have expired.
 type Invite struct {
 	ordering.Invite

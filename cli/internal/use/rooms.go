@@ -195,7 +195,8 @@ once the message that announces it is final and enough members can be reached.`,
 }
 
 const recoveryRisk = `If one of those computers comes back, it adopts the room's current order. Messages that
-became final on that computer in the meantime may change position. No message is lost.`
+became final on that computer in the meantime may change position. No message is lost,
+except what a removed voter wrote and no member has received.`
 
 func roomRecoverCommand(env command.Env) *cobra.Command {
 	var sure bool

@@ -167,12 +167,14 @@ var strayPhrases = map[chat.WarningKind]string{
 	chat.WarnRemovedAgain: phrase.RemovedAgain,
 	chat.WarnUninvited:    phrase.Uninvited,
 	chat.WarnLateRefusal:  phrase.LateRefusal,
+	chat.WarnInviteEnded:  phrase.InviteEnded,
 }
 
 // withStrays adds a line to the banner if the room has somebody who should perhaps not be there, and the user can change that.
 func withStrays(lang locale.Language, banner string, warnings []chat.Warning, r *chat.Room) string {
 	for _, w := range warnings {
-		mayInvite := w.Kind == chat.WarnUninvited && MayInvite(r)
+		needsInvite := w.Kind == chat.WarnUninvited || w.Kind == chat.WarnInviteEnded
+		mayInvite := needsInvite && MayInvite(r)
 		canAct := r.Admin || mayInvite || w.Kind == chat.WarnLateRefusal
 		if text := strayPhrases[w.Kind]; text != "" && w.RoomID == r.ID && canAct {
 			banner += "\n" + lang.Tr(text, locale.Args{"Names": markup.VisibleLine(lang.Names(w.Members))})

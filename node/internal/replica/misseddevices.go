@@ -6,11 +6,13 @@ import (
 
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 )
 
 // An administrator removes a person by removing each known device of that person. The person may have linked another
 // device concurrently. Every member that knows whose device that is stops serving it, and the administrator's node
-// removes it.
+// removes it. That removal ends the open invites like any other (H6), because a member that did not know whose device it is may
+// have served it a message with a link. No user has asked for that, so those who made the invites are warned.
 
 // missedDevices returns the value of v.Missed. It leaves out the local person, and a person who was admitted again.
 func (vs *views) missedDevices(v *roomview.View) map[ordering.DeviceKey]ordering.DeviceKey {
@@ -37,6 +39,45 @@ func (vs *views) missedDevices(v *roomview.View) map[ordering.DeviceKey]ordering
 		}
 	}
 	return missed
+}
+
+// addMissedDepartures adds the missed devices to v.Departures, so that they are not counted and get no newer room keys.
+func (vs *views) addMissedDepartures(v *roomview.View) {
+	for d := range v.Missed {
+		v.Departures[d] = vs.ownerRemovedAt(v, d)
+	}
+}
+
+// ownerRemovedAt returns the Lamport timestamp at which an administrator first removed another device of d's owner. It
+// returns 0 if no other device of that person is removed.
+func (vs *views) ownerRemovedAt(v *roomview.View, d ordering.DeviceKey) (ts uint64) {
+	owner, hasOwner := v.OwnerOf(d)
+	if !hasOwner {
+		return 0
+	}
+	for _, m := range v.Members {
+		isSibling := m.Device != d && v.Authors.IsOwnDevice(m.Device, owner.Person)
+		if !isSibling || !m.Removed || m.Unlinked {
+			continue
+		}
+		if at := vs.state.core.Graph().RemovedAt(m.Device); ts == 0 || at < ts {
+			ts = at
+		}
+	}
+	return ts
+}
+
+// lostInvite returns the value of v.LostInvite.
+func (vs *views) lostInvite(v *roomview.View) *dag.LostInvite {
+	lost, isLost := vs.state.core.Graph().LostInvite(v.Origin.Device)
+	if !isLost {
+		return nil
+	}
+	removedAt := vs.ownerRemovedAt(v, lost.Removed)
+	if removedAt == 0 || removedAt > lost.TS {
+		return nil
+	}
+	return &lost
 }
 
 // missedByUser returns the missed devices that this node must remove, because its user has removed their owner.

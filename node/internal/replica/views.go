@@ -288,6 +288,8 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Reinstated = g.Reinstated()
 	v.RemovedAgain = g.RemovedAgain()
 	v.Missed = vs.missedDevices(v)
+	vs.addMissedDepartures(v)
+	v.LostInvite = vs.lostInvite(v)
 	v.Rules = entrytext.RulesOf(g)
 	if vs.lines.phoneDecisions.isShared {
 		v.Rules = append(v.Rules, chat.RulePhones)
@@ -325,6 +327,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Reinstated = old.Reinstated
 	v.RemovedAgain = old.RemovedAgain
 	v.Missed = old.Missed
+	v.LostInvite = old.LostInvite
 	v.Uninvited = old.Uninvited
 	v.Overruled = old.Overruled
 	v.Rules = old.Rules

@@ -182,7 +182,8 @@ func (v *View) PeopleCount() int {
 	return count
 }
 
-// HasDeparted reports whether the member d belongs to a person who has left the room on another device.
+// HasDeparted reports whether the member d belongs to a person who has left the room, or was removed from it, on
+// another device.
 func (v *View) HasDeparted(d ordering.DeviceKey) bool {
 	_, hasLeft := v.Departures[d]
 	return hasLeft

@@ -88,12 +88,15 @@ type View struct {
 	// VoterGoneAt is the date on which a member that still holds a vote left or was removed. If there are several, it
 	// is the latest date. It is zero if all voters are members.
 	VoterGoneAt time.Time
-	// Departures has the devices that are still members, although their owner has left the room on another device. The value is
-	// the Lamport timestamp of the line that says so.
+	// Departures has the devices that are still members, although their owner has left the room on another device, or
+	// was removed (see Missed). The value is the Lamport timestamp of the line that says so.
 	Departures map[ordering.DeviceKey]uint64
 	// Missed has the devices that are still members, although an administrator who did not know them has removed their
 	// owner. The value is that administrator's device.
 	Missed map[ordering.DeviceKey]ordering.DeviceKey
+	// LostInvite is this device's newest invite, if it was made after a person's removal and has ended with the removal of
+	// another device of that person. Otherwise it is nil.
+	LostInvite *dag.LostInvite
 	// RemovedAgain is the result of dag.Graph.RemovedAgain.
 	RemovedAgain map[ordering.DeviceKey]int64
 	// Uninvited has the members that came in through a device after that device's removal, and need a new invite. The

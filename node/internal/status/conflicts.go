@@ -33,6 +33,11 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 	add(chat.WarnUninvited, uninvited(v)...)
 	add(chat.WarnReinstated, rp.recent(v, v.Reinstated)...)
 	add(chat.WarnRemovedAgain, rp.recent(v, v.RemovedAgain)...)
+	if rp.hasLostInvite(v) {
+		owner, _ := v.OwnerOf(v.LostInvite.Removed)
+		removed := v.PersonOf(owner.Person, owner.Name)
+		add(chat.WarnInviteEnded, removed.Called())
+	}
 	if rp.hasLateRefusal(v) {
 		add(chat.WarnLateRefusal, v.Room.With.Called())
 	}
@@ -69,6 +74,16 @@ func uninvited(v *roomview.View) []string {
 		}
 	}
 	return v.TitlesOf(origins)
+}
+
+// hasLostInvite reports whether v.LostInvite has ended recently, and would otherwise still be valid.
+func (rp *Reporter) hasLostInvite(v *roomview.View) bool {
+	lost := v.LostInvite
+	if lost == nil {
+		return false
+	}
+	hasExpired := lost.ExpiresMS > 0 && rp.host.Now().UnixMilli() >= lost.ExpiresMS
+	return !hasExpired && rp.host.Since(time.UnixMilli(lost.EndedMS)) < chat.InviteLife
 }
 
 // hasLateRefusal reports whether the user has recently refused a direct conversation that goes on, because a linked device

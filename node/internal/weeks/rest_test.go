@@ -69,18 +69,18 @@ func (w *world) watchRest(period time.Duration) (promise string, err error) {
 		if perMinute > limit {
 			return promiseOfLowTraffic, fmt.Errorf("%s sends %d bytes a minute, and the limit is %d", d.name, perMinute, limit)
 		}
-		if stall := w.stallOf(d); stall != nil {
+		if stall := w.warningOf(d, chat.WarnStalled); stall != nil {
 			return promiseOfNoStall, fmt.Errorf("%s warns that nothing becomes final in %s", d.name, stall.Room)
 		}
 	}
 	return "", nil
 }
 
-// stallOf returns a device's warning that a room makes no progress although enough members are online, or nil.
-func (w *world) stallOf(d *device) *chat.Warning {
+// warningOf returns a device's first warning of a kind, or nil.
+func (w *world) warningOf(d *device, kind chat.WarningKind) *chat.Warning {
 	status, err := d.node.Status(w.ctx)
 	w.must(err)
-	i := slices.IndexFunc(status.Warnings, func(warning chat.Warning) bool { return warning.Kind == chat.WarnStalled })
+	i := slices.IndexFunc(status.Warnings, func(warning chat.Warning) bool { return warning.Kind == kind })
 	if i < 0 {
 		return nil
 	}

@@ -77,8 +77,12 @@ func (w *world) invite(s step) bool {
 		return false
 	}
 	r := host.model
-	link, err := host.device.node.Invite(w.ctx, chat.InviteOptions{Room: r.id, Expires: chat.NeverExpires})
-	w.must(err)
+	newLink := func() string {
+		link, err := host.device.node.Invite(w.ctx, chat.InviteOptions{Room: r.id, Expires: chat.NeverExpires})
+		w.must(err)
+		return link
+	}
+	link := newLink()
 	r.members[guest.person] = true
 	r.membershipChanges[guest.person]++
 	for _, removal := range host.removalsOf(guest.person) {
@@ -91,14 +95,18 @@ func (w *world) invite(s step) bool {
 			m.at(d).isBarred = false
 		}
 	}
-	_, err = guest.node.JoinRoom(w.ctx, link)
+	_, err := guest.node.JoinRoom(w.ctx, link)
 	w.must(err)
 	w.observe()
 	w.await("an invited person gets in", func() error {
-		if !guest.screens[r].isActive() {
-			return fmt.Errorf("%s has not joined %s", guest.name, r.name)
+		if guest.screens[r].isActive() {
+			return nil
 		}
-		return nil
+		if w.warningOf(host.device, chat.WarnInviteEnded) != nil { // the host does what the warning says
+			_, err := guest.node.JoinRoom(w.ctx, newLink())
+			w.must(err)
+		}
+		return fmt.Errorf("%s has not joined %s", guest.name, r.name)
 	})
 	w.renewBackup(host.device)
 	w.renewBackup(guest)
