@@ -140,7 +140,7 @@ func joinPending(w chat.Waiting) string {
 		return "The members that answer have an older Tertulia." + joiningContinues + "one of them updates it."
 	case chat.WaitCreator:
 		return "Only an administrator can let you in again: " + List(w.Members) + "." +
-			joiningContinues + "one who knows of your removal can be reached."
+			joiningContinues + "your request has reached one who knows of your removal."
 	case chat.WaitApproval:
 		return approval(w) + joiningContinues + "one lets you in."
 	case chat.WaitMailbox:
