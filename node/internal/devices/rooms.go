@@ -54,7 +54,6 @@ func (ds *Devices) claimAbsent(ctx context.Context) (errs error) {
 // admitToDirects admits the linked devices that are off to each direct conversation whose other person no longer shares a
 // group with them. That person's node would not recognize them otherwise. tried records the attempts.
 func (ds *Devices) admitToDirects(ctx context.Context, tried map[deviceInRoom]bool) (errs error) {
-	b := ds.Book()
 	for _, r := range ds.rooms.All() {
 		v := r.View()
 		isAccepted := v.Pair.Kind == chat.Direct && v.Pair.Agreed && v.Authors.Joined(v.Pair.Other)
@@ -62,12 +61,9 @@ func (ds *Devices) admitToDirects(ctx context.Context, tried map[deviceInRoom]bo
 		if !isAccepted || !isOpen {
 			continue
 		}
-		for _, linked := range b.Linked() {
+		for _, linked := range invites.Of(r).AbsentLinkedDevices() {
 			d, attempt := linked.Key, deviceInRoom{linked.Key, r.ID}
-			_, isRemovable := b.Consent(d, ds.host.Device)
-			isMissing := !v.Member[d] && !v.Former(d) && ds.host.Connections.Silent(d)
-			mayAdmit := isRemovable && isMissing && !tried[attempt]
-			if !mayAdmit || ds.sharesGroup(d, v.Pair.Other) {
+			if tried[attempt] || ds.sharesGroup(d, v.Pair.Other) {
 				continue
 			}
 			tried[attempt] = true

@@ -15,6 +15,7 @@ import (
 	core "tertulia/ordering/room"
 
 	"tertulia/chat"
+	"tertulia/node/devicebook"
 	"tertulia/node/internal/host"
 	"tertulia/node/invite"
 	"tertulia/ordering"
@@ -75,6 +76,17 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 		says = append(says, r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Appoint, Device: d}))
 	}
 	return link, r.WriteAndWait(ctx, says...)
+}
+
+// AbsentLinkedDevices returns the linked devices that are off and were never in the room. It leaves out a device that has
+// not consented to its removal by this one, because such a device could not be claimed.
+func (r Manager) AbsentLinkedDevices() []devicebook.Device {
+	v, book := r.View(), r.People.Linked.Book()
+	return slices.DeleteFunc(book.Linked(), func(d devicebook.Device) bool {
+		_, hasConsented := book.Consent(d.Key, r.Host.Device)
+		isKnown := v.Member[d.Key] || v.Former(d.Key)
+		return !hasConsented || isKnown || !r.Host.Connections.Silent(d.Key)
+	})
 }
 
 // Invite returns an invite link. It never reuses an invite with which somebody was refused.

@@ -322,14 +322,8 @@ func (o *round) ask(ctx context.Context, r *replica.Room, c choice) error {
 // admit admits the recipient's devices and our offline linked devices to a private room in advance, so that
 // they can get their keys from the mailbox (M2).
 func (o *round) admit(ctx context.Context, r *replica.Room) {
-	h := o.client.host
-	book := o.client.people.Linked.Book()
-	due := func(d ordering.DeviceKey) bool {
-		v := r.View()
-		return !v.Member[d] && !v.Former(d)
-	}
 	for d := range o.directs.Addressees(r) {
-		if due(d) {
+		if v := r.View(); !v.Member[d] && !v.Former(d) {
 			o.once(retryTask{"admit", r.ID, d, 0}, func() error {
 				var l invite.Link
 				rand.Read(l.Secret[:])
@@ -345,15 +339,13 @@ func (o *round) admit(ctx context.Context, r *replica.Room) {
 			})
 		}
 	}
-	for _, d := range book.Linked() {
-		if _, removable := book.Consent(d.Key, h.Device); !removable {
-			continue
-		}
-		if r.View().Pair.Agreed && due(d.Key) && h.Connections.Silent(d.Key) {
-			o.once(retryTask{"admit", r.ID, d.Key, 0}, func() error {
-				_, err := invites.Of(r).InviteLinkedDevice(ctx, d.Key, naming.Shown(d.Name, "?"))
-				return cmp.Or(err, r.Refresh(ctx))
-			})
-		}
+	if !r.View().Pair.Agreed {
+		return
+	}
+	for _, d := range invites.Of(r).AbsentLinkedDevices() {
+		o.once(retryTask{"admit", r.ID, d.Key, 0}, func() error {
+			_, err := invites.Of(r).InviteLinkedDevice(ctx, d.Key, naming.Shown(d.Name, "?"))
+			return cmp.Or(err, r.Refresh(ctx))
+		})
 	}
 }
