@@ -72,6 +72,9 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	case n.host.Mailbox && !passedOn:
 		return n.desk.Keep(ctx, r, req, reply)
 	case reply.Refused == wire.RefusedNeedsCreator && !passedOn:
+		if reply.Kept { // the newcomer may be admitted while it is off, and the members then need its addresses
+			n.PeerAddrs(d)
+		}
 		if refused := r.ForwardJoin(ctx, req); refused != wire.RefusedNeedsCreator {
 			return wire.JoinReply{Refused: refused}
 		}

@@ -865,3 +865,33 @@ func TestMemberWhoHasDeletedTheRoomIsNotOnlineInIt(t *testing.T) {
 		}
 	})
 }
+
+func TestMessageThatWasDeletedBeforeTheMeetingIsNeverShown(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob := nodes[0], nodes[1]
+		var last string
+		ana.workAlone(func() {
+			secret := ana.tell("wrong window")
+			for range 100 {
+				last = ana.tell("filler")
+			}
+			ana.does(chat.KindDeleted, secret, "")
+		})
+
+		switchOn(bob)
+		changes := bob.Changes(t.Context())
+		switchOn(ana)
+		for arrival, isDone := uint64(0), false; !isDone; {
+			<-changes
+			for _, m := range must(bob.Since(t.Context(), lobby, arrival, chat.MaxPage))(t) {
+				if m.Text == "wrong window" {
+					t.Fatal("Bob's node has shown the deleted text")
+				}
+				arrival = m.Arrival
+				isDone = isDone || m.ID == last
+			}
+		}
+	})
+}

@@ -43,6 +43,33 @@ func TestRecoveryKeepsAMessageThatOnlyItsReaderCarries(t *testing.T) {
 	})
 }
 
+func TestRecoveryKeepsTheIDAndTheTimerOfAMembersOwnMessage(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		switchOn(bob, cid)
+		cid.host.Net.Meet(bob.Addrs())
+		id := bob.tell("Faro?")
+		bob.untilFinal(id)
+		switchOff(bob, cid)
+		ana.workAlone(func() {
+			time.Sleep(time.Minute)
+			ana.succeeds(ana.RecoverRoom(t.Context(), lobby))
+			ana.succeeds(ana.SetTimer(t.Context(), lobby, time.Minute))
+			time.Sleep(time.Minute)
+		})
+
+		switchOn(ana, bob)
+		time.Sleep(10 * time.Minute)
+		for _, r := range []*rig{ana, bob} {
+			if m := r.shown(id); m.Text != "Faro?" || m.State != chat.Final {
+				t.Errorf("%s shows %+v", r.NodeID(), m)
+			}
+		}
+	})
+}
+
 // letsIn starts a stopped node, lets a new one join the lobby through it, and stops both.
 func (r *rig) letsIn(name string) *rig {
 	switchOn(r)

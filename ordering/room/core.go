@@ -128,10 +128,15 @@ func (s *shared) addEvent(e Event) { s.ready.Events = append(s.ready.Events, e) 
 
 // markRolledBack stops this replica from sending and emits a RolledBack event, upon which the caller restarts it as a
 // new instance.
-func (s *shared) markRolledBack() {
+func (s *shared) markRolledBack() { s.startOver(Event{Kind: RolledBack}) }
+
+// markReplaced is like markRolledBack, for a replica whose order a recovery has replaced (P11).
+func (s *shared) markReplaced() { s.startOver(Event{Kind: RolledBack, ByRecovery: true}) }
+
+func (s *shared) startOver(cause Event) {
 	if !s.rolledBack {
 		s.rolledBack = true
-		s.addEvent(Event{Kind: RolledBack})
+		s.addEvent(cause)
 	}
 }
 

@@ -309,7 +309,7 @@ func (f *finality) refresh() {
 		f.diverged(f.list.Index())
 	}
 	if f.log.Replaced() {
-		f.markRolledBack() // a recovery elsewhere replaced our log (P11)
+		f.markReplaced()
 	}
 }
 

@@ -344,7 +344,11 @@ func (ps *peers) leader() ordering.Origin {
 	}
 	for _, p := range ps.all() {
 		k := ps.known[ps.live[p.device]]
-		if k == nil || !k.seated {
+		if k == nil || k.status == nil {
+			continue
+		}
+		// The records that give the peer its seat may have arrived after its last status.
+		if !k.seated && !ps.status.Conf.Seats(k.status.Origin) {
 			continue
 		}
 		if k.status.Term > term && k.status.Leader != (ordering.Origin{}) {

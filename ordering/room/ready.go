@@ -76,7 +76,7 @@ const (
 	LeaderChanged EventKind = 1 // Term, Leader (zero: none)
 	EpochOpened   EventKind = 2 // Epoch, Mode, View, Reason
 	Diverged      EventKind = 3 // Index: where the final lists of two replicas differ
-	RolledBack    EventKind = 4 // the local disk was rolled back to an older state
+	RolledBack    EventKind = 4 // ByRecovery: the local disk was rolled back, or a recovery has replaced its order
 	Forked        EventKind = 5 // Origin: it forked its chain or voted twice in a term
 )
 
@@ -91,4 +91,7 @@ type Event struct {
 	Index  uint64
 	Reason string // why the epoch was opened
 	Origin ordering.Origin
+
+	// ByRecovery reports that a RolledBack event is due to a recovery elsewhere (P11). The disk has then lost nothing.
+	ByRecovery bool
 }

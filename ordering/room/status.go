@@ -419,7 +419,7 @@ func (ps *peers) learn(s *ordering.ReplicaStatus, direct bool) (first, ok bool) 
 func (f *finality) handleStatus(s *ordering.ReplicaStatus, news bool) {
 	seated := f.learnSeat(s) && !f.log.Outdated()
 	if f.lostToRecovery(s) {
-		f.markRolledBack()
+		f.markReplaced()
 		return
 	}
 	if s.Origin.Device == f.differsAt.Device && s.Origin != f.differsAt { // that peer has started over

@@ -87,7 +87,7 @@ func (l *orphans) repostAll(ctx context.Context) (done bool, err error) {
 		for i, o := range a.Origins {
 			wants[i].Origin = o
 		}
-		needed, err := l.ownDependencies(ctx, a.ID, a.Origins)
+		needed, err := l.ownEntriesToKeep(ctx, a.ID, a.Origins)
 		if err != nil {
 			return false, err
 		}
@@ -262,93 +262,4 @@ func (l *orphans) stillNeeded(s *PendingEntry) bool {
 	case ordering.KindGenesis, ordering.KindAdmit, ordering.KindKey, ordering.KindLeave, ordering.KindNull:
 	}
 	return false
-}
-
-// offer adds a set-aside run to the room as it is, and waits until it is durable. It skips a run that
-// the room already has or whose dependencies are missing.
-func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
-	v, err := l.transfers.verify(run)
-	if err != nil {
-		l.transfers.refused(err)
-		return nil
-	}
-	answer := make(chan error, 1)
-	err = l.calls.post(ctx, func() {
-		switch {
-		case l.state.broken:
-			answer <- l.Host.DiskError()
-		case l.state.core.Graph().Holds(run.Last().ID()) || !holdsDeps(l.state.core.Graph(), run):
-			answer <- nil
-		default:
-			l.transfers.refused(l.state.core.Salvage(l.Host.Now(), v))
-			l.outbox.waits = append(l.outbox.waits, func(err error) { answer <- err })
-		}
-	})
-	if err != nil {
-		return err
-	}
-	failed, err := await(ctx, l.calls, answer)
-	return cmp.Or(err, failed)
-}
-
-// holdsDeps reports whether g holds the predecessor and all dependencies of run.
-func holdsDeps(g *dag.Graph, run ordering.Run) bool {
-	if first := run.First(); first.Seq > 1 && !g.Holds(ordering.EntryID{Origin: first.Origin, Seq: first.Seq - 1}) {
-		return false
-	}
-	for _, e := range run.Entries {
-		for _, d := range e.Deps {
-			if h, ok := g.HashOf(d.EntryID); !ok || h != d.Hash {
-				return false
-			}
-		}
-	}
-	return true
-}
-
-// ownDependencies returns how much of this device's old chains the runs of other devices depend on, among the runs
-// that only the set-aside copy has. Those entries must return as they are, because a reposted entry has another id.
-func (l *orphans) ownDependencies(
-	ctx context.Context,
-	aside ordering.RoomID,
-	origins []ordering.Origin,
-) (needed ordering.Vector, err error) {
-	wants, err := ask(ctx, l.calls, func() (wants []ordering.Want) {
-		have := l.state.core.Graph().Have()
-		for _, o := range origins {
-			wants = append(wants, ordering.Want{Origin: o, After: have[o]})
-		}
-		return wants
-	})
-	if err != nil {
-		return nil, err
-	}
-	type missingRun struct {
-		first ordering.EntryID
-		deps  []ordering.Ref
-	}
-	var missing []missingRun
-	for run, err := range l.Host.Store.Runs(ctx, aside, wants, 0) {
-		if err != nil {
-			return nil, err
-		}
-		m := missingRun{first: run.First().ID()}
-		for _, e := range run.Entries {
-			m.deps = append(m.deps, e.Deps...)
-		}
-		missing = append(missing, m)
-	}
-	needed = ordering.Vector{}
-	for _, run := range slices.Backward(missing) { // a run comes after its dependencies
-		isOwn := run.first.Origin.Device == l.Host.Device
-		if isOwn && run.first.Seq > needed[run.first.Origin] {
-			continue
-		}
-		for _, dep := range run.deps {
-			if dep.Origin.Device == l.Host.Device {
-				needed[dep.Origin] = max(needed[dep.Origin], dep.Seq)
-			}
-		}
-	}
-	return needed, nil
 }

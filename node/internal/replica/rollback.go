@@ -22,8 +22,9 @@ import (
 // copy is kept until that is done (storage.SetAside).
 
 // handleRollback handles a detected rollback. In one commit, it sets the room's data aside, resets the room to be
-// fetched again and, if needed, stores a new instance id, to which the other rooms switch too.
-func (r *Room) handleRollback() {
+// fetched again and, if needed, stores a new instance id, to which the other rooms switch too. byRecovery means that the disk
+// has lost nothing, so that the replica's entries can return as they are.
+func (r *Room) handleRollback(byRecovery bool) {
 	leaving := r.leftOnCopy()
 	if s := r.meta.State; s != string(chat.Joined) && s != string(chat.Joining) && !leaving {
 		return // this device no longer writes to the room
@@ -41,6 +42,9 @@ func (r *Room) handleRollback() {
 	}
 	put[host.SettingKept+r.ID.String()] = nil
 	put[host.SettingAttestations+r.ID.String()] = nil // they may be of the order that is being given up
+	if byRecovery {
+		put[r.orphans.intactSetting(r.self)] = []byte{1}
+	}
 	m := r.meta
 	m.State = string(chat.Joining)
 	m.Reason = string(chat.WaitRestored)

@@ -1,7 +1,6 @@
 package replica
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -215,50 +214,6 @@ func (t *transfers) refused(err error) {
 	if ref, ok := errors.AsType[*ordering.Refusal](err); ok && ref.Reason != ordering.Duplicate {
 		t.Log.Debug("refused", "entry", ref.ID.String(), "reason", string(ref.Reason))
 	}
-}
-
-// maxUseless is the number of consecutive duplicate or rejected runs after which a fetch is cancelled, so
-// that another peer can be tried.
-const maxUseless = 64
-
-var errUnaware = errors.New("node: the member does not know that this device was removed")
-
-// fetch downloads entries from a peer in the background and passes them to the core.
-func (t *transfers) fetch(f core.Fetch) {
-	isUnaware := t.state.isUnawareOfRemoval(f.From)
-	t.Host.Go(func(whole context.Context) {
-		if isUnaware {
-			t.calls.post(whole, func() { t.state.core.Fetched(t.Host.Now(), f.From, errUnaware) }) //nolint:errcheck // stopping
-			return
-		}
-		ctx, cancel := context.WithTimeout(whole, fetchTimeout)
-		useless := 0 // belongs to the room's goroutine
-		checks := t.CheckRuns(cancel, func(v ordering.Verified) error {
-			return t.calls.post(ctx, func() {
-				if t.full {
-					cancel()
-				} else if !t.state.broken {
-					t.pulled = t.Host.Now()
-					err := t.state.core.Pulled(t.pulled, f.From, v)
-					t.refused(err)
-					useless++
-					if err == nil {
-						useless = 0
-					}
-					if useless >= maxUseless || !t.state.core.FetchesFrom(f.From) {
-						cancel()
-					}
-				}
-			})
-		})
-		_, err := t.Host.Net.Fetch(ctx, f.From, wire.FetchRequest{Room: t.ID, Wants: f.Wants}, checks.Add)
-		err = cmp.Or(checks.End(), err)
-		cancel()
-		if err != nil {
-			t.Log.Debug("fetch ended early", "peer", t.Siblings.NameOf(f.From), "err", err)
-		}
-		t.calls.post(whole, func() { t.state.core.Fetched(t.Host.Now(), f.From, err) }) //nolint:errcheck // stopping
-	})
 }
 
 // maxChecks limits the runs of one fetch that are being verified or await delivery, to 16 MiB at most.
