@@ -871,9 +871,9 @@ func TestMessageThatWasDeletedBeforeTheMeetingIsNeverShown(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := allOff(t, "Ana", "Bob", "Cid")
 		ana, bob := nodes[0], nodes[1]
-		var last string
+		var secret, last string
 		ana.workAlone(func() {
-			secret := ana.tell("wrong window")
+			secret = ana.tell("wrong window")
 			for range 100 {
 				last = ana.tell("filler")
 			}
@@ -886,12 +886,36 @@ func TestMessageThatWasDeletedBeforeTheMeetingIsNeverShown(t *testing.T) {
 		for arrival, isDone := uint64(0), false; !isDone; {
 			<-changes
 			for _, m := range must(bob.Since(t.Context(), lobby, arrival, chat.MaxPage))(t) {
-				if m.Text == "wrong window" {
-					t.Fatal("Bob's node has shown the deleted text")
+				if m.ID == secret && !m.Deleted() {
+					t.Fatalf("Bob's node has shown the message before its deletion: %q", m.Text)
 				}
 				arrival = m.Arrival
 				isDone = isDone || m.ID == last
 			}
+		}
+	})
+}
+
+func TestAuthorErasesADeletedMessageThatIsNotFinalYet(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob := nodes[0], nodes[1]
+		var id string
+		ana.workAlone(func() {
+			id = ana.tell("wrong window")
+			ana.does(chat.KindDeleted, id, "")
+			time.Sleep(time.Second)
+			row := must(ana.Node.history.Row(t.Context(), ana.inner(), id))(t)
+			if stored, _, err := ana.store.Entry(t.Context(), ana.inner().ID, row.ID); err != nil || !stored.Erased {
+				t.Errorf("Ana would send the text: %v", err)
+			}
+		})
+
+		switchOn(ana, bob)
+		time.Sleep(meetingTime)
+		if m := bob.shown(id); !m.Deleted() || m.State != chat.Final {
+			t.Errorf("Bob shows %+v", m)
 		}
 	})
 }

@@ -77,6 +77,29 @@ func TestRemovingMemberRevokesExistingInvites(t *testing.T) {
 }
 
 // x is removed while b is away, and comes back through b by an old invite, with a fresh directory.
+func TestJoinThroughAMemberThatMissedTheRevocationRaisesStrayWarning(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		link := ana.invite(chat.InviteOptions{})
+		time.Sleep(meetingTime)
+		switchOff(bob)
+		ana.succeeds(ana.RevokeInvite(t.Context(), lobby, link))
+		switchOff(ana)
+
+		time.Sleep(time.Minute)
+		switchOn(bob)
+		cid := start(t, loopback(t, "Cid"))
+		cid.join(link)
+		time.Sleep(meetingTime)
+		switchOff(cid)
+		switchOn(ana)
+		time.Sleep(meetingTime)
+		ana.wantWarningInView(chat.WarnStray)
+	})
+}
+
 func TestJoinByInviteOlderThanRemovalRaisesStrayWarning(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

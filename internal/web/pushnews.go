@@ -136,7 +136,7 @@ func (p *pusher) readRoom(ctx context.Context, key feedKey, a *audience) {
 
 // isNews reports whether m can be worth a notification.
 func isNews(m *chat.Message, forOwner bool) bool {
-	if !m.Kind.Said() || m.Blocked || m.Deleted() {
+	if !m.Kind.Said() || m.Blocked || m.Deleted() || m.Forgotten() {
 		return false
 	}
 	if forOwner && rowview.Own(m) {

@@ -171,9 +171,7 @@ func (m *membership) admittedWith(set *facts, d ordering.DeviceKey, invite *fact
 
 // revoked reports whether an invite was explicitly revoked.
 func (m *membership) revoked(set *facts, key ordering.InviteKey) bool {
-	for i := range m.where(set, func(f *fact) bool {
-		return (f.kind == ordering.KindRevoke || f.action == ordering.EndInvite) && f.invite.Key == key
-	}) {
+	for i := range m.where(set, func(f *fact) bool { return f.revokesInvite() && f.invite.Key == key }) {
 		if m.inEffect(set, i) {
 			return true
 		}

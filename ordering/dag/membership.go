@@ -63,6 +63,11 @@ func (f *fact) ref() ordering.Ref { return ordering.Ref{EntryID: f.at.EntryID, H
 // removes reports whether a fact removes its device.
 func (f *fact) removes() bool { return f.kind == ordering.KindRemove || f.action == ordering.Expel }
 
+// revokesInvite reports whether a fact revokes the invite that it names.
+func (f *fact) revokesInvite() bool {
+	return f.kind == ordering.KindRevoke || f.action == ordering.EndInvite
+}
+
 // facts is a bitset of indexes into membership.list. It is immutable apart from its caches.
 type facts struct {
 	bits             []uint64

@@ -8,8 +8,8 @@ import (
 	"tertulia/ordering"
 )
 
-// Strays returns the members whose admission raced with a change that would have prevented it: a removal that
-// invalidated the invite, a rule that restricts admission to administrators, or the invite's last use. Such a member
+// Strays returns the members whose admission raced with a change that would have prevented it: a removal or a
+// revocation that invalidated the invite, a rule that restricts admission to administrators, or the invite's last use. Such a member
 // could be a removed person using a new device, or a stranger to whom the invite was passed on.
 func (g *Graph) Strays() (list []ordering.DeviceKey) {
 	return g.members.strays(func(_, _ *fact) bool { return true })
@@ -28,14 +28,15 @@ func (g *Graph) LateStrays() []ordering.DeviceKey {
 type raceFilter func(admit, change *fact) bool
 
 func (m *membership) strays(counts raceFilter) (list []ordering.DeviceKey) {
-	limitsAdmission := func(f fact) bool { return f.endsInvites || f.action == ordering.Restrict }
+	limitsAdmission := func(f fact) bool { return f.endsInvites || f.revokesInvite() || f.action == ordering.Restrict }
 	isLimited := slices.ContainsFunc(m.list, limitsAdmission)
 	surplus := m.surplusAdmits()
 	if !isLimited && len(surplus) == 0 {
 		return nil
 	}
 	uncontested := func(admit int) bool {
-		return !surplus[admit] && !m.racedWithRemoval(admit, counts) && !m.racedWithRule(admit, counts)
+		lostInvite := m.racedWithRemoval(admit, counts) || m.racedWithRevocation(admit, counts)
+		return !surplus[admit] && !lostInvite && !m.racedWithRule(admit, counts)
 	}
 	for _, d := range m.known() {
 		admits, _ := m.admits(m.all, d.Device)
@@ -184,6 +185,19 @@ func (m *membership) racedWithRule(admit int, counts raceFilter) bool {
 	for i, r := range m.where(m.all, func(f *fact) bool { return f.action == ordering.Restrict && f.on }) {
 		races := !f.past.has(i) && !r.past.has(admit) && counts(f, r)
 		if races && m.inEffect(m.all, i) && !m.isAdmin(f.past, f.author) {
+			return true
+		}
+	}
+	return false
+}
+
+// racedWithRevocation reports whether the Admit was written concurrently with a revocation of its invite.
+func (m *membership) racedWithRevocation(admit int, counts raceFilter) bool {
+	f := &m.list[admit]
+	revokesIt := func(r *fact) bool { return r.revokesInvite() && r.invite.Key == f.invite.Key }
+	for i, revocation := range m.where(m.all, revokesIt) {
+		races := !f.past.has(i) && !revocation.past.has(admit) && counts(f, revocation)
+		if races && m.inEffect(m.all, i) {
 			return true
 		}
 	}

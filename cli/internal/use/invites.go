@@ -90,7 +90,13 @@ func inviteRevokeCommand(env command.Env) *cobra.Command {
 	flags := addClientFlags(cmd)
 	roomFlag(cmd, &room)
 	cmd.RunE = inRoom(env, flags, &room, func(ctx context.Context, c *client.Client, id string, args []string) error {
-		return c.RevokeInvite(ctx, id, args[0])
+		if err := c.RevokeInvite(ctx, id, args[0]); err != nil {
+			return err
+		}
+		if now, err := c.Room(ctx, id); err == nil && now.Online < now.Members && !flags.json {
+			env.Tell("The computers of absent members accept the invite until they have received this change.", "")
+		}
+		return nil
 	})
 	return cmd
 }

@@ -13,6 +13,6 @@ const (
 	RemoveStopAsk     = "With the code for phones, {{.Name}} can only ask to join again. Stopping the code disconnects everybody who uses it."
 	InviteHistory     = "New members can read the earlier messages."
 	InvitesNone       = "No invite for a computer is active."
-	InviteRevokeSure  = "Nobody can join with this invite any more. People who have joined stay."
+	InviteRevokeSure  = "Nobody can join with this invite any more, except through a member whose computer has not received this change yet. People who have joined stay."
 	MyPhoneActive     = "A code for your phone is active. Browsers that have used it: {{.Count}}."
 )

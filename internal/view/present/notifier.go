@@ -75,12 +75,14 @@ func (n *notifyState) collect(messages []chat.Message, quiet bool, worth func(*c
 	}
 }
 
-// isNotifiable reports whether m is a chat message by another person who is not blocked. m may be nil.
+// isNotifiable reports whether m is a chat message by another person who is not blocked, and has not been deleted or
+// erased. m may be nil.
 func isNotifiable(m *chat.Message) bool {
 	if m == nil {
 		return false
 	}
-	return m.Kind.Said() && !rowview.Own(m) && !m.Blocked
+	isGone := m.Deleted() || m.Forgotten()
+	return m.Kind.Said() && !rowview.Own(m) && !m.Blocked && !isGone
 }
 
 // due returns the room's pending notification if it may be sent now, and clears it.

@@ -190,3 +190,12 @@ func TestBlockedPersonsMessageCausesNoNotification(t *testing.T) {
 		t.Error("it notifies")
 	}
 }
+
+func TestDeletedOrErasedMessageCausesNoNotification(t *testing.T) {
+	var n notifyState
+	deleted := chat.Message{Kind: chat.KindText, DeletedBy: chat.Person{Name: "Ana"}, Arrival: 1}
+	erased := chat.Message{Kind: chat.KindText, Arrival: 2}
+	if n.collect([]chat.Message{deleted, erased}, false, func(*chat.Message) bool { return true }); n.count > 0 {
+		t.Error("it notifies")
+	}
+}

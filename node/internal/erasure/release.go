@@ -50,7 +50,8 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 		switch d.Index {
 		case 0:
 			waits = true
-			if err := x.anticipate(ctx, &d, &of); err != nil {
+			err := errors.Join(x.anticipate(ctx, &d, &of), x.collectRetracted(ctx, r, &d, &of, released))
+			if err != nil {
 				return false, err
 			}
 		default:
@@ -87,6 +88,30 @@ func (x *Eraser) anticipate(ctx context.Context, deletion, of *storage.Row) erro
 	return x.host.Store.Skip(ctx, of.Arrival)
 }
 
+// collectRetracted is collectReleased for a tentative deletion. It applies if the author has deleted a tentative message on
+// this device, so that members who lack the message never get its text. A card keeps its body, because other members may
+// have to count it.
+func (x *Eraser) collectRetracted(
+	ctx context.Context,
+	r *replica.Room,
+	deletion, of *storage.Row,
+	into ordering.Released,
+) error {
+	isByAuthorHere := deletion.Kind == ordering.LineDeleted && deletion.ID.Origin.Device == x.host.Device
+	if !isByAuthorHere || of.Index > 0 {
+		return nil
+	}
+	stored, _, err := x.host.Store.Entry(ctx, r.ID, of.ID)
+	if err != nil || stored.Erased {
+		return err
+	}
+	moves, err := x.host.Store.Moves(ctx, r.ID, of.ID, storage.FinalPlace(0))
+	if err != nil || len(moves) > 0 {
+		return err
+	}
+	return x.collectReleased(ctx, r, deletion, of, into)
+}
+
 // releasesIn returns a deletion's releases (signed permissions to erase an entry's body) and the key that
 // should have signed them.
 func releasesIn(r *replica.Room, e *ordering.Entry) ([]ordering.Release, [32]byte) {
@@ -99,8 +124,8 @@ func releasesIn(r *replica.Room, e *ordering.Entry) ([]ordering.Release, [32]byt
 	return nil, [32]byte{}
 }
 
-// collectReleased adds to into the entries whose bodies a final deletion allows to be erased, unless they are
-// erased already.
+// collectReleased adds to into the entries whose bodies a deletion allows to be erased. That includes entries that are
+// erased already, because the control log may have stored them again while they were tentative.
 func (x *Eraser) collectReleased(
 	ctx context.Context,
 	r *replica.Room,
@@ -108,9 +133,7 @@ func (x *Eraser) collectReleased(
 	into ordering.Released,
 ) error {
 	return x.eachReleased(ctx, r, deletion, of, func(e, erased *ordering.Entry) error {
-		may, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
-			return !e.Erased && c.Graph().MayLackBody(erased)
-		})
+		may, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return c.Graph().MayLackBody(erased) })
 		if may {
 			into[e.Hash()] = erased
 		}
