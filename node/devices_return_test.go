@@ -175,3 +175,21 @@ func TestAcceptanceReachesASecondComputerThroughAMember(t *testing.T) {
 		})
 	}
 }
+
+func TestReturnReachesALinkedDeviceWhoseLeaveIsStillOnItsWay(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, ana, cid := bobWithTwoComputers(t)
+		desk.leaveBeside(cid)
+		meetBriefly(cid, ana)
+		meetBriefly(cid, laptop)
+		desk.returnThrough(ana)
+
+		switchOn(ana, laptop)
+		time.Sleep(time.Minute)
+		laptop.untilShown(ana.say("welcome back").ID)
+		if laptop.state(lobby).State != chat.Joined || !ana.inner().View().Member[laptop.host.Device] {
+			t.Error("the laptop is not back")
+		}
+	})
+}

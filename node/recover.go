@@ -87,6 +87,12 @@ func (n *Node) leaveAgain(ctx context.Context, r *replica.Room) {
 	if !r.HasPendingLeave() { // the user has joined again
 		return
 	}
+	if n.devices.HasReturnedElsewhere(ctx, r) {
+		if err := r.CancelPendingLeave(ctx); err != nil && ctx.Err() == nil {
+			r.Log.Warn("could not stay in a room to which a linked device has returned", "err", err)
+		}
+		return
+	}
 	if voters := r.View().Order.Voters; len(voters) == 1 && voters[0].Device == n.host.Device {
 		if err := n.recoverOrder(ctx, r); err != nil {
 			r.Log.Debug("did not recover the room before leaving", "err", err)

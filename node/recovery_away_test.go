@@ -70,6 +70,37 @@ func TestRecoveryKeepsTheIDAndTheTimerOfAMembersOwnMessage(t *testing.T) {
 	})
 }
 
+func TestRecoveryTravelsThroughAMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		switchOn(bob, cid)
+		cid.host.Net.Meet(bob.Addrs())
+		faro := bob.tell("Faro?")
+		bob.untilFinal(faro)
+		switchOff(bob, cid)
+		var porto string
+		ana.workAlone(func() {
+			porto = ana.tell("Porto")
+			time.Sleep(time.Minute)
+			ana.succeeds(ana.RecoverRoom(t.Context(), lobby))
+			time.Sleep(time.Minute)
+		})
+		switchOn(ana, bob)
+		time.Sleep(2 * time.Minute)
+		switchOff(bob, ana)
+
+		switchOn(bob, cid)
+		time.Sleep(2 * time.Minute)
+		for _, id := range []string{porto, faro} {
+			if got, want := cid.shown(id), bob.shown(id); got.Index != want.Index || got.Index == 0 {
+				t.Errorf("%q has the index %d at Cid, and %d at Bob", want.Text, got.Index, want.Index)
+			}
+		}
+	})
+}
+
 // letsIn starts a stopped node, lets a new one join the lobby through it, and stops both.
 func (r *rig) letsIn(name string) *rig {
 	switchOn(r)

@@ -244,6 +244,19 @@ func (l *Log) Outdated() bool { return l.supersedes(l.recovery, l.latestRecovery
 // so, this replica must start over as a new instance.
 func (l *Log) Replaced() bool { return l.replaced || l.Outdated() && l.recovery.Index <= l.applied }
 
+// HasRecovery reports whether the local configuration descends from a recovery.
+func (l *Log) HasRecovery() bool { return l.latestRecovery(l.conf.Warrants).Index > 0 }
+
+// ShowsMissedRecovery reports whether the proof of a seat descends from the recovery by which this log is outdated. Pass
+// the proof to [Log.Learn] first.
+func (l *Log) ShowsMissedRecovery(proof string) bool {
+	if !l.Outdated() {
+		return false
+	}
+	d := ordering.Decoder{B: []byte(proof)}
+	return slices.Contains(decodeCertificates(&d, maxProof), l.recovery)
+}
+
 // RecoveredBy reports whether the latest known recovery is that of the peer o.
 func (l *Log) RecoveredBy(o ordering.Origin) bool {
 	latest := l.latestRecovery(l.conf.Warrants)

@@ -125,6 +125,18 @@ func (g *Graph) AdmittedSinceLeave(d ordering.DeviceKey, from ordering.EntryID) 
 	return false
 }
 
+// PredatesReturnOf reports whether every admission of the member d is in the causal past of a Leave by the device returned.
+func (g *Graph) PredatesReturnOf(d, returned ordering.DeviceKey) bool {
+	m := &g.members
+	admits, _ := m.admits(m.all, d)
+	for _, leave := range m.of(m.all, returned) {
+		if leave.kind == ordering.KindLeave && len(admits) > 0 && leave.past.hasAll(admits) {
+			return true
+		}
+	}
+	return false
+}
+
 // Departure returns the last Leave entry of a device that is no member; false if there is none.
 func (g *Graph) Departure(d ordering.DeviceKey) (at ordering.Ref, left bool) {
 	if g.IsMember(d) {

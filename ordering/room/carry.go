@@ -195,6 +195,7 @@ func (as *attestations) passOn() {
 			p.attested.finalIndex = best.FinalIndex
 		}
 		p.hadSeat = false
+		p.shownRecovery = as.isOnOtherSide(as.peers.live[p.device])
 		as.send(p.device, best)
 	}
 	// A voter that stops may hand over its seat, and then cannot sign any more.
@@ -214,13 +215,16 @@ func (as *attestations) best() *ordering.Attestation {
 
 // needsAttestation reports whether this replica can prove more than p, and should do so. The leader serves the members
 // without a seat. Every other replica serves those that do not hear a leader. A member on the other side of a split
-// would discard the attestation.
+// can only learn of a recovery from it.
 func (as *attestations) needsAttestation(p *peer) bool {
 	instance := as.peers.live[p.device]
 	k := as.peers.known[instance]
 	acceptsAttestations := k != nil && k.status != nil && k.status.Carries
-	if !acceptsAttestations || as.isOnOtherSide(instance) {
+	if !acceptsAttestations {
 		return false
+	}
+	if as.isOnOtherSide(instance) {
+		return as.mustShowRecovery(p)
 	}
 	leader := as.peers.leader()
 	has := k.status.Attested
@@ -244,6 +248,13 @@ func (as *attestations) needsAttestation(p *peer) bool {
 		return false
 	}
 	return leader.Device != p.device && !p.reaches[leader.Device]
+}
+
+// mustShowRecovery reports whether p, which is on the other side of a split, has yet to get the attestation that proves a
+// recovery (P11). A seat holder has that proof in its status.
+func (as *attestations) mustShowRecovery(p *peer) bool {
+	carriesProof := as.proven != nil && as.log.HasRecovery() && !as.status.Conf.Seats(as.cfg.Self)
+	return carriesProof && p.handshakeDone && !p.shownRecovery && as.graph.IsMember(p.device)
 }
 
 // carriesOnlyDistrusted reports whether this replica's proof is signed by an earlier instance of v's device. v would ignore

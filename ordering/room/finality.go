@@ -495,7 +495,7 @@ func (f *finality) handle(d ordering.DeviceKey, s ordering.Signal) error {
 		f.handleVotes(s.Pledges)
 	case *ordering.Attestation:
 		f.wake() // its voter certificate may reveal a recovery
-		return f.attestations.handle(d, s)
+		return f.handleAttestation(d, s)
 	case *ordering.ReplicaStatus: // handled by [statusExchange]
 	}
 	return nil

@@ -62,7 +62,7 @@ func (f *finality) inherit() {
 		s := f.peers.statusOf(f.peers.live[p.device])
 		switch {
 		case !f.isReplica(p.device) || p.health.Suspected:
-		case s == nil || !f.holdsEntriesOf(p):
+		case s == nil || !f.holdsEntriesOf(p, f.orderMatters(s)):
 			isBehind = true
 		case s.Commit > f.status.Commit && !f.cfg.mutantInheritsBehind():
 			isBehind = isBehind || f.orderMatters(s)
@@ -88,14 +88,16 @@ func (l *ledger) requestVector(p *peer) {
 	}
 }
 
-// holdsEntriesOf reports whether p has sent its vector, and every entry of it that may be final is on this disk.
-func (l *ledger) holdsEntriesOf(p *peer) bool {
+// holdsEntriesOf reports whether p has sent its vector, and every entry of it that may be final is on this disk. A
+// former member's entries are refused unless an order names them (H6), so they count only if p's order is to be kept.
+func (l *ledger) holdsEntriesOf(p *peer, keepsOrder bool) bool {
 	if !p.handshakeDone || p.vectorAt.IsZero() {
 		return false
 	}
 	view, durable := l.list.Epoch().View, l.holdback.Durable()
 	for origin, seq := range p.holds {
-		mayBeRefused := l.peers.former(origin.Device) && !slices.Contains(view, origin)
+		mayBeFinal := keepsOrder && slices.Contains(view, origin)
+		mayBeRefused := l.peers.former(origin.Device) && !mayBeFinal
 		if seq > durable[origin] && !mayBeRefused {
 			return false
 		}

@@ -83,9 +83,10 @@ type peer struct {
 	failures int       // consecutive failed or empty fetches
 
 	// For attestations.
-	attested  attested
-	hadSeat   bool // the device has had a seat since that attestation
-	forwarded forwarded
+	attested      attested
+	hadSeat       bool // the device has had a seat since that attestation
+	shownRecovery bool // the last attestation was sent to it across a split (P11)
+	forwarded     forwarded
 }
 
 // replicaInfo is the state kept for a replica across connections: its last status and our persisted record of its

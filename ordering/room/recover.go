@@ -123,7 +123,7 @@ func (f *finality) maySupplyEntries(p *peer) bool {
 		return false
 	}
 	s := f.peers.statusOf(f.peers.live[p.device])
-	if s == nil || !f.holdsEntriesOf(p) {
+	if s == nil || !f.holdsEntriesOf(p, true) {
 		return true
 	}
 	hasLaterEpoch := s.Epoch > f.list.Epoch().N

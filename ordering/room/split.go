@@ -72,8 +72,11 @@ func (l *ledger) needsRecovery() bool {
 
 // lostToRecovery reports whether a status shows that a recovery has replaced this replica's order. The control log
 // cannot always tell, because both sides of a split may have used the same terms.
-func (l *ledger) lostToRecovery(s *ordering.ReplicaStatus) bool {
-	if !l.log.RecoveredBy(s.Origin) || s.Diverged || l.cfg.mutantKeepsSplitOrder() {
+// forwardedSeat is the proof of the seat in an attestation that the sender of s has just sent, or "".
+func (l *ledger) lostToRecovery(s *ordering.ReplicaStatus, forwardedSeat string) bool {
+	followsRecovery := l.log.ShowsMissedRecovery(s.Seat) || l.log.ShowsMissedRecovery(forwardedSeat)
+	isWinner := l.log.RecoveredBy(s.Origin) || followsRecovery && l.graph.IsMember(s.Origin.Device)
+	if !isWinner || s.Diverged || l.cfg.mutantKeepsSplitOrder() {
 		return false
 	}
 	_, differs := l.differsFrom(s)
@@ -104,4 +107,16 @@ func (f *finality) compactOverrun() {
 	if f.log.FeedsSnapshot(f.overrunAt - 1) {
 		f.overrunAt = 0
 	}
+}
+
+// handleAttestation handles an attestation from the peer d. One from the other side of a split may show that a recovery has
+// replaced this replica's order.
+func (f *finality) handleAttestation(d ordering.DeviceKey, a *ordering.Attestation) error {
+	if err := f.attestations.handle(d, a); err != nil {
+		return err
+	}
+	if s := f.peers.statusOf(f.peers.live[d]); s != nil && f.lostToRecovery(s, a.Seat) {
+		f.markReplaced()
+	}
+	return nil
 }

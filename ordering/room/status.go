@@ -418,7 +418,7 @@ func (ps *peers) learn(s *ordering.ReplicaStatus, direct bool) (first, ok bool) 
 // that it lacks.
 func (f *finality) handleStatus(s *ordering.ReplicaStatus, news bool) {
 	seated := f.learnSeat(s) && !f.log.Outdated()
-	if f.lostToRecovery(s) {
+	if f.lostToRecovery(s, "") {
 		f.markReplaced()
 		return
 	}

@@ -203,8 +203,8 @@ var patches = []struct {
 	{
 		bug:   "P11: a member on the other side of a split gets attestations",
 		file:  "room/carry.go",
-		right: "|| as.isOnOtherSide(instance)",
-		wrong: "",
+		right: "if as.isOnOtherSide(instance) {",
+		wrong: "if false {",
 		scene: "p03_blocked_member",
 	},
 	{
@@ -213,6 +213,13 @@ var patches = []struct {
 		right: "ps.mayOrder(other) && !ps.hears(other)",
 		wrong: "!ps.hears(other)",
 		scene: "b12_no_path",
+	},
+	{
+		bug:   "P11: a member without a seat does not pass a recovery on",
+		file:  "room/carry.go",
+		right: "return as.mustShowRecovery(p)",
+		wrong: "return false",
+		scene: "p11_recovery_travels",
 	},
 }
 

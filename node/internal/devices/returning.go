@@ -25,7 +25,7 @@ import (
 // (docs/protocol/members.md#devices).
 
 // readmitAbsent admits the linked devices that are off to the groups that they have left, and to which the person has returned
-// on this device. tried has the Leave entries for which that was attempted.
+// on this device. tried has the Leave and Admit entries for which that was attempted.
 func (ds *Devices) readmitAbsent(ctx context.Context, tried map[ordering.Ref]bool) (errs error) {
 	for _, r := range ds.groups() {
 		v := r.View()
@@ -34,8 +34,12 @@ func (ds *Devices) readmitAbsent(ctx context.Context, tried map[ordering.Ref]boo
 			continue
 		}
 		for _, linked := range ds.Book().Linked() {
-			if v.HasLeft(linked.Key) && ds.host.Connections.Silent(linked.Key) {
+			switch {
+			case !ds.host.Connections.Silent(linked.Key):
+			case v.HasLeft(linked.Key):
 				errs = errors.Join(errs, ds.readmit(ctx, r, linked, tried))
+			case v.Member[linked.Key] && !v.Bars(linked.Key):
+				errs = errors.Join(errs, ds.renewAdmission(ctx, r, linked, tried))
 			}
 		}
 	}
@@ -60,6 +64,41 @@ func (ds *Devices) readmit(ctx context.Context, r *replica.Room, d devicebook.De
 	tried[leave] = true
 	_, err = invites.Of(r).InviteLinkedDevice(ctx, d.Key, naming.Shown(d.Name, "?"))
 	return err
+}
+
+// renewAdmission admits a linked device again that has been a member since before this device left and returned. It may
+// have followed that Leave, and its own Leave entry ends only the older admission.
+func (ds *Devices) renewAdmission(ctx context.Context, r *replica.Room, d devicebook.Device, tried map[ordering.Ref]bool) error {
+	admit, err := replica.Inspect(ctx, r, func(c *core.Core) ordering.Ref {
+		g := c.Graph()
+		if !g.PredatesReturnOf(d.Key, ds.host.Device) {
+			return ordering.Ref{}
+		}
+		return g.NewestAdmission(d.Key)
+	})
+	if admit == (ordering.Ref{}) || tried[admit] {
+		return err
+	}
+	if leftAgain, err := ds.leaveLineIn(ctx, r); leftAgain != nil || err != nil {
+		return err
+	}
+	tried[admit] = true
+	return invites.Of(r).AdmitLinkedDeviceAgain(ctx, d.Key, naming.Shown(d.Name, "?"))
+}
+
+// HasReturnedElsewhere reports whether the person's latest choice is to be in a room, and a linked device has returned to it.
+func (ds *Devices) HasReturnedElsewhere(ctx context.Context, r *replica.Room) bool {
+	choice := ds.Book()[people.ChoiceOf(people.ChoiceRoom, r.ID)]
+	if choice.Value != people.Chosen {
+		return false
+	}
+	hasReturned, _ := replica.Inspect(ctx, r, func(c *core.Core) bool { // false while the node is stopping
+		g := c.Graph()
+		return slices.ContainsFunc(ds.Book().Linked(), func(d devicebook.Device) bool {
+			return d.Key != ds.host.Device && g.EverWent(d.Key) && g.IsMember(d.Key)
+		})
+	})
+	return hasReturned
 }
 
 // NoteAdmission starts joining a room that this device has left, if a member has pushed a run by which a linked device has

@@ -60,22 +60,34 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 	if v.Member[d] && !v.Bars(d) { // existing members are accepted with any secret
 		return link, nil
 	}
+	return link, r.admitLinkedDevice(ctx, d, name, secret)
+}
+
+// AdmitLinkedDeviceAgain writes another Admit entry for a linked device that is a member, if this node is allowed to.
+func (r Manager) AdmitLinkedDeviceAgain(ctx context.Context, d ordering.DeviceKey, name string) error {
+	var secret Secret
+	rand.Read(secret[:])
+	return r.admitLinkedDevice(ctx, d, name, secret)
+}
+
+// admitLinkedDevice makes an invite for one use with the secret, and admits d with it if this node is allowed to.
+func (r Manager) admitLinkedDevice(ctx context.Context, d ordering.DeviceKey, name string, secret Secret) error {
 	i := ordering.Invite{Key: secret.key(), Uses: 1, ExpiresMS: r.Host.Now().Add(chat.InviteLife).UnixMilli()}
 	if err := r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, i.Encode(), nil)); err != nil {
-		return link, err
+		return err
 	}
 	may, err := replica.Inspect(ctx, r.Room, func(c *core.Core) bool {
 		return c.Graph().CheckInvite(i.Key, r.Host.Device, d, 0) == ""
 	})
 	if !may {
-		return link, err
+		return err
 	}
 	admit := ordering.Admit{Device: d, Invite: i.Key, Name: name}
 	says := []*replica.PendingEntry{replica.PlainEntry(ordering.KindAdmit, admit.Encode(), nil)}
-	if admin {
+	if r.View().IsAdmin(r.Host.Device) {
 		says = append(says, r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Appoint, Device: d}))
 	}
-	return link, r.WriteAndWait(ctx, says...)
+	return r.WriteAndWait(ctx, says...)
 }
 
 // AbsentLinkedDevices returns the linked devices that are off and were never in the room. It leaves out a device that has
