@@ -2,6 +2,7 @@ package node
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -191,5 +192,25 @@ func TestReturnReachesALinkedDeviceWhoseLeaveIsStillOnItsWay(t *testing.T) {
 		if laptop.state(lobby).State != chat.Joined || !ana.inner().View().Member[laptop.host.Device] {
 			t.Error("the laptop is not back")
 		}
+	})
+}
+
+func TestSecondReturnOnTheSameComputerIsNotCalledAnotherDevice(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, ana, _ := bobWithTwoComputers(t)
+		desk.leaveBeside(ana)
+		meetBriefly(ana, laptop)
+		desk.returnThrough(ana)
+		meetBriefly(ana, laptop)
+		desk.leaveBeside(ana)
+		desk.returnThrough(ana)
+
+		ana.workAlone(func() {
+			joins := slices.DeleteFunc(ana.lines(), func(m chat.Message) bool { return m.Kind != chat.KindJoined })
+			if last := joins[len(joins)-1]; last.Change.OwnDevice {
+				t.Errorf("the last return is shown as another device: %+v", last)
+			}
+		})
 	})
 }

@@ -85,6 +85,7 @@ func TestRecoveryTravelsThroughAMember(t *testing.T) {
 			porto = ana.tell("Porto")
 			time.Sleep(time.Minute)
 			ana.succeeds(ana.RecoverRoom(t.Context(), lobby))
+			ana.succeeds(ana.SetTimer(t.Context(), lobby, 24*time.Hour))
 			time.Sleep(time.Minute)
 		})
 		switchOn(ana, bob)
@@ -98,6 +99,9 @@ func TestRecoveryTravelsThroughAMember(t *testing.T) {
 				t.Errorf("%q has the index %d at Cid, and %d at Bob", want.Text, got.Index, want.Index)
 			}
 		}
+		cid.tell("with a timer")
+		time.Sleep(meetingTime)
+		bob.wantText("with a timer")
 	})
 }
 

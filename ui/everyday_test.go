@@ -126,6 +126,20 @@ func TestAReactionToOnesOwnMessageOutOfViewGetsAJumpButton(t *testing.T) {
 	}
 }
 
+func TestDownloadingARoomAgainRestartsTheSearchForReactions(t *testing.T) {
+	n := &arrivalsNode{Node: fakenode.New()}
+	fakenode.Populate(n.Node)
+	s := newStage(t, n)
+	s.Until("the first search", func() bool { return s.loadedRoom() == "a" && s.win.room.Reactions["a"].Scanned > 0 })
+
+	n.Mu.Lock()
+	n.State.Rooms = slices.Clone(n.State.Rooms)
+	n.ChangeRoom("a", func(r *chat.Room) { r.State = chat.Joining })
+	n.Mu.Unlock()
+	chat.Changes{All: true}.Tell(n.Changed)
+	s.Until("the old arrival numbers are dropped", func() bool { return s.win.room.Reactions["a"].Scanned == 0 })
+}
+
 // profileNode records the description and the picture of a group.
 type profileNode struct {
 	*fakenode.Node

@@ -33,7 +33,7 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitAnswer:
 		return waitingForAnswer(w)
 	case chat.WaitSplit:
-		return Split + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)
+		return Split + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room)
 	case chat.WaitDiffers:
 		return fmt.Sprintf("From message %d on, the order here differs from that of another member. "+
 			"Nothing more becomes final here. "+
@@ -64,7 +64,7 @@ func Waiting(room string, w chat.Waiting) string {
 // waitingForReturn names the absent members without whom no message becomes final.
 func waitingForReturn(room string, w chat.Waiting) string {
 	if w.Restored {
-		return OldVoter(w.Members) + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)
+		return OldVoter(w.Members) + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room)
 	}
 	if w.Removed {
 		return RemovedVoters(w.Members) +
@@ -202,7 +202,8 @@ func OldVoter(members []string) string {
 	if len(members) > 0 {
 		who = "The computer of " + List(members)
 	}
-	return who + " was restored or moved, and its earlier copy still has the vote on the order. Nothing becomes final."
+	return who + " was restored or moved, or has downloaded the room anew. " +
+		"Its earlier copy still has the vote on the order, so nothing becomes final."
 }
 
 // refusalRule explains why a request may not arrive. The sender cannot tell a refusal from a departure.

@@ -81,7 +81,7 @@ func (vs *views) departures(v *roomview.View) map[ordering.DeviceKey]uint64 {
 		}
 		isOwn := func(d ordering.DeviceKey) bool { return v.Authors.IsOwnDevice(d, owner.Person) && !v.Expelled(d) }
 		line, err := vs.lines.leaveLineOf(owner.Person, isOwn)
-		if err != nil {
+		if err != nil && vs.state.ctx.Err() == nil {
 			vs.lines.Log.Warn("could not look for the line by which a person left", "err", err)
 		}
 		if line == nil {

@@ -125,6 +125,7 @@ func (o *outbox) followsLinkedReturn() bool {
 	g := o.state.core.Graph()
 	return slices.ContainsFunc(g.Members(), func(m dag.Member) bool {
 		hasReturned := o.People.Linked.Has(m.Device) && g.EverWent(m.Device)
-		return hasReturned && g.AdmittedAt(m.Device) < g.AdmittedAt(o.Host.Device)
+		hasMissedLeave := g.PredatesReturnOf(m.Device, o.Host.Device) // its return was an earlier one
+		return hasReturned && !hasMissedLeave && g.AdmittedAt(m.Device) < g.AdmittedAt(o.Host.Device)
 	})
 }

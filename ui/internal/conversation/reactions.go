@@ -43,7 +43,7 @@ type reactionFinder struct {
 // FindReactions searches the open room for new reactions to the user's messages.
 func (c *View) FindReactions() {
 	room, isOpen := c.shown.OpenedRoom()
-	if c.Arrivals == nil || !isOpen || room.Last == nil {
+	if c.Arrivals == nil || !isOpen || room.Last == nil || room.State == chat.Joining {
 		return
 	}
 	if c.isScanning {
@@ -80,6 +80,17 @@ func (c *View) FindReactions() {
 			c.FindReactions()
 		}
 	})
+}
+
+// skipRefetchedReactions makes the next search start at the end of each room that is being downloaded again. The old
+// reactions of such a room get new arrival numbers.
+func (c *View) skipRefetchedReactions(rooms []chat.Room) {
+	for i := range rooms {
+		if unseen, isKnown := c.Reactions[rooms[i].ID]; isKnown && rooms[i].State == chat.Joining {
+			unseen.Scanned = 0
+			c.Reactions[rooms[i].ID] = unseen
+		}
+	}
 }
 
 // scanReactions adds the reactions that arrived after was.Scanned, and drops the messages that have none left.

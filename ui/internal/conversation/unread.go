@@ -164,6 +164,7 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 	c.jumping = false
 	c.List.Several.SetLoaded(s.Messages)
 	c.forgetDeleted()
+	c.skipRefetchedReactions(s.View.Rooms)
 	if !jump {
 		return
 	}
