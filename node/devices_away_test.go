@@ -82,6 +82,23 @@ func TestANewGroupReachesALinkedDeviceThroughAMember(t *testing.T) {
 	})
 }
 
+func TestANewGroupReachesALinkedDeviceThroughAMemberOfOnlyThatGroup(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, _ := anaWithTwoComputers(t)
+		switchOn(desk)
+		cid := start(t, loopback(t, "Cid"))
+		must(cid.CreateRoom(t.Context(), "choir", chat.Leader))(t)
+		must(desk.JoinRoom(t.Context(), must(cid.Invite(t.Context(), chat.InviteOptions{Room: "choir"}))(t)))(t)
+		time.Sleep(time.Minute)
+		desk.stop()
+
+		switchOn(laptop)
+		cid.host.Net.Meet(laptop.Addrs()) // as on a local network
+		laptop.untilInside("choir")
+	})
+}
+
 func TestDeviceThatKnowsOfItsUnlinkingWritesInNoRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

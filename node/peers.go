@@ -313,16 +313,14 @@ func (n *Node) bootstraps() []string {
 	return addrs
 }
 
-// hasLeft reports whether this device has left a room, and may have deleted it.
-func (n *Node) hasLeft(id ordering.RoomID) bool {
-	if r := n.rooms.Room(id); r != nil {
-		return r.View().Meta.State == roomview.StateLeft
-	}
-	return n.host.HasDeleted(n.host.Ctx, id)
+// isOutside reports whether this device has left a room, or does not have it.
+func (n *Node) isOutside(id ordering.RoomID) bool {
+	r := n.rooms.Room(id)
+	return r == nil || r.View().Meta.State == roomview.StateLeft
 }
 
 func (n handler) Message(d ordering.DeviceKey, id ordering.RoomID, m ordering.Message) {
-	if push, ok := m.(*ordering.Push); ok && push.Run.First().Kind == ordering.KindAdmit && n.hasLeft(push.Run.First().Room) {
+	if push, ok := m.(*ordering.Push); ok && push.Run.First().Kind == ordering.KindAdmit && n.isOutside(push.Run.First().Room) {
 		n.devices.NoteAdmission(d, push.Run)
 	}
 	if notice, ok := m.(*ordering.Notice); ok {

@@ -126,7 +126,7 @@ func tellOfUnseenDecisions(env command.Env, devices []chat.Member) {
 	isAbsentAdmin := func(m chat.Member) bool { return m.Admin > 0 && !m.Self && m.State != chat.PeerConnected }
 	if slices.ContainsFunc(devices, isAbsentAdmin) {
 		env.Tell("What that member did as an administrator is undone, unless this computer has already heard of it.",
-			"The history marks such changes when they arrive, and you can repeat them.")
+			"The history marks such changes when they arrive, and you can repeat them. Deleted messages stay deleted.")
 	}
 }
 
@@ -151,7 +151,7 @@ func removeCommand(env command.Env) *cobra.Command {
 		}
 		tellOfUnseenDecisions(env, chat.MembersCalled(members, id))
 		if stopsOrder {
-			env.Tell("The order of messages depends on that member's computer, which is offline. "+
+			env.Tell("As far as this node knows, the order of messages depends on that member's computer, which is offline. "+
 				"New messages still arrive, but become final only when that computer is online once more.",
 				fmt.Sprintf("If it will not return, the room's creator can go on without it: tertulia rooms recover %.12s", room))
 		}

@@ -261,14 +261,14 @@ func (s *Session) markRead(ctx context.Context) bool {
 
 // checkInsertion keeps the first unread message id unread for a while, if it is an older message that may leave the screen again.
 func (s *Session) checkInsertion(ctx context.Context, id string) {
-	isUnseen, mayMove := s.isInsertedUnseen(ctx, id), s.mayMove(id)
+	isUnseen, mayMove, mayRise := s.isInsertedUnseen(ctx, id), s.mayMove(id), s.mayRise(id)
 	cameWithJoin := s.read.joined && id != "" // the front end has yet to draw the fetched history
 	s.read.joined = false
-	if !isUnseen && !mayMove && !cameWithJoin {
+	if !isUnseen && !mayMove && !mayRise && !cameWithJoin {
 		return
 	}
 	wait := minLateShown
-	if isUnseen && mayMove {
+	if isUnseen && mayMove || mayRise {
 		wait = minLateTentativeShown
 	}
 	s.read.skipped = true
@@ -288,6 +288,19 @@ func (s *Session) mayMove(id string) bool {
 	arrivedEarlier := func(other chat.Message) bool { return other.Arrival < m.Arrival }
 	isOld := s.Now().Sub(m.Time) >= crossingTime
 	return m.State == chat.Tentative && isOld && slices.ContainsFunc(s.feed.Messages[i+1:], arrivedEarlier)
+}
+
+// mayRise reports whether id is an old tentative message that has arrived below a tentative one, while the user was at the
+// end of the room. The message may be final elsewhere, and then moves above the other one within seconds.
+func (s *Session) mayRise(id string) bool {
+	i := s.feed.index(id)
+	if i < 1 || !s.follows() {
+		return false
+	}
+	m, above := &s.feed.Messages[i], &s.feed.Messages[i-1]
+	isOld := s.Now().Sub(m.Time) >= crossingTime
+	areTentative := m.State == chat.Tentative && above.State == chat.Tentative
+	return isOld && areTentative && above.Arrival <= s.read.reported.arrival
 }
 
 // seenMarker is the part of [chat.CarefulReading] that the readers of web pages implement too.

@@ -108,6 +108,26 @@ func TestOlderTentativeMessageStaysUnreadUntilTheFinalOrderCanHaveMovedIt(t *tes
 	}
 }
 
+func TestBacklogBelowATentativeMessageStaysUnreadUntilTheFinalOrderCanHaveMovedIt(t *testing.T) {
+	n, s := watchEnd(t)
+	end := len(n.Messages["a"])
+	n.Messages["a"][end-1].State = chat.Tentative
+	brought := fakenode.Message(end, "Dan")
+	brought.State, brought.Time = chat.Tentative, s.Now().Add(-time.Hour)
+	n.Messages["a"] = append(n.Messages["a"], brought)
+	n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread, r.Last = 1, brought.ID, &brought })
+	s.Load(t.Context())
+	s.SetInView("a", []string{n.Messages["a"][end-1].ID, brought.ID})
+	arrived := s.Now()
+	for _, shown := range []time.Duration{2500 * time.Millisecond, minLateTentativeShown} {
+		s.Now = func() time.Time { return arrived.Add(shown) }
+		s.publish(t.Context())
+		if isRead := s.read.reported.arrival >= brought.Arrival; isRead != (shown == minLateTentativeShown) {
+			t.Errorf("read after %s: %t", shown, isRead)
+		}
+	}
+}
+
 func TestOlderTentativeMessageIsNotReadTheMomentThatTheRoomOpens(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)

@@ -101,8 +101,8 @@ func (ds *Devices) HasReturnedElsewhere(ctx context.Context, r *replica.Room) bo
 	return hasReturned
 }
 
-// NoteAdmission starts joining a room that this device has left, if a member has pushed a run by which a linked device has
-// admitted this device again. It never blocks.
+// NoteAdmission starts joining a room that this device has left or lacks, if a member has pushed a run by which a linked device
+// has admitted this device. It never blocks.
 func (ds *Devices) NoteAdmission(from ordering.DeviceKey, run ordering.Run) {
 	e := run.First()
 	if e.Kind != ordering.KindAdmit || !ds.Has(e.Origin.Device) {

@@ -80,15 +80,17 @@ func (r *Room) admitAgain(c Joiner, answer chan<- wire.JoinReply) {
 	r.writeAdmit(c, answer)
 }
 
-// pushReadmissions sends each connected device that a linked one has admitted again that Admit entry, once per connection.
-// The device may not know that its owner has returned. v may be nil.
+// pushReadmissions sends each connected device that a linked one has admitted in advance that Admit entry, once per connection.
+// The device may not know that its owner has joined or returned. v may be nil.
 func (s *strangers) pushReadmissions(v *roomview.View) {
 	if v == nil || len(v.Firsts) == 0 || !v.Inside() {
 		return
 	}
 	g := s.state.core.Graph()
 	for d := range v.Member {
-		if !g.EverWent(d) {
+		_, hasCome := v.Authors.Owner(d)
+		lacksGroup := !hasCome && !v.Private() // a direct conversation reaches the device by its genesis
+		if !lacksGroup && !g.EverWent(d) {
 			continue
 		}
 		session := s.Host.Connections.SessionOf(d)
