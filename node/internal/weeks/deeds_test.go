@@ -52,7 +52,8 @@ func (s *screen) learns(d *deed, from *device) bool {
 	case slices.ContainsFunc(s.peers(), func(peer *screen) bool { return peer.device == from }):
 		return true
 	case r.leftOn[from]:
-		meets := r.knownToLeaver[from][s.device] && (s.lists(from) || !r.hasToldOfLeaving(from))
+		mayHaveTold := r.hasToldOfLeaving(from) || r.hasLeaverMetOtherThan(from, s.device)
+		meets := r.knownToLeaver[from][s.device] && (s.lists(from) || !mayHaveTold)
 		return d.from == from && s.exchanges() && meets && !s.rejects(from)
 	case d.concerns == s.device.person:
 		return from.screens[r].exchanges() && (s.lists(from) || r.requests[s.device].names(from))
@@ -81,6 +82,27 @@ func (r *room) hasToldOfLeaving(leaver *device) bool {
 	for _, d := range slices.Backward(r.deeds) {
 		if d.what == deedOfLeaving && d.from == leaver {
 			return len(d.reached) > 1
+		}
+	}
+	return false
+}
+
+// recordLeaversInReach notes the devices that have left the room, and that this member may confirm that to. Deeds spread
+// only when devices are compared, but a confirmation needs no more than a short meeting.
+func (s *screen) recordLeaversInReach() {
+	for _, leaver := range s.world.computers() {
+		met := s.model.metByLeaver[leaver]
+		if met != nil && s.model.leftOn[leaver] && s.isMember() && s.device.reaches(leaver) {
+			met[s.device] = true
+		}
+	}
+}
+
+// hasLeaverMetOtherThan reports whether a device that has left has since been on together with a member besides d.
+func (r *room) hasLeaverMetOtherThan(leaver, d *device) bool {
+	for member := range r.metByLeaver[leaver] {
+		if member != d && member.person != leaver.person {
+			return true
 		}
 	}
 	return false

@@ -51,6 +51,7 @@ type room struct {
 
 	deeds             []*deed
 	membershipChanges map[string]int           // how often each person was approved or removed, was invited, or has left
+	metByLeaver       map[*device]set[*device] // the members that were on together with a device after it left
 	knownToLeaver     map[*device]set[*device] // the members that a device listed when its owner left there
 
 	admitters map[*device]*device // the device by which each one was last admitted

@@ -45,6 +45,7 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 
 		requests:          map[*device]*joinRequest{},
 		membershipChanges: map[string]int{},
+		metByLeaver:       map[*device]set[*device]{},
 		knownToLeaver:     map[*device]set[*device]{},
 
 		admitters: map[*device]*device{},
@@ -137,6 +138,7 @@ func (w *world) leave(s step) bool {
 	in.model.hasLeft[d.person] = true
 	w.must(w.during(func() error { return d.node.LeaveRoom(w.ctx, in.ID) }))
 	in.model.leftOn[d] = true
+	in.model.metByLeaver[d] = set[*device]{}
 	in.model.knownToLeaver[d] = set[*device]{}
 	for _, member := range filter(w.devices, in.lists) {
 		in.model.knownToLeaver[d][member] = true

@@ -184,6 +184,7 @@ func (w *world) observe() {
 	for _, s := range w.screens() {
 		s.recordAbsences()
 		s.recordDatesOfPeers()
+		s.recordLeaversInReach()
 	}
 }
 
