@@ -290,8 +290,8 @@ func (s *Session) mayMove(id string) bool {
 	return m.State == chat.Tentative && isOld && slices.ContainsFunc(s.feed.Messages[i+1:], arrivedEarlier)
 }
 
-// mayRise reports whether id is an old tentative message that has arrived below a tentative one, while the user was at the
-// end of the room. The message may be final elsewhere, and then moves above the other one within seconds.
+// mayRise reports whether id is an old tentative message that has arrived below a tentative one of the user, who is at
+// the end of the room. The message may be final elsewhere, and then moves above the other one within seconds.
 func (s *Session) mayRise(id string) bool {
 	i := s.feed.index(id)
 	if i < 1 || !s.follows() {
@@ -300,7 +300,7 @@ func (s *Session) mayRise(id string) bool {
 	m, above := &s.feed.Messages[i], &s.feed.Messages[i-1]
 	isOld := s.Now().Sub(m.Time) >= crossingTime
 	areTentative := m.State == chat.Tentative && above.State == chat.Tentative
-	return isOld && areTentative && above.Arrival <= s.read.reported.arrival
+	return isOld && areTentative && rowview.Own(above) && above.Arrival <= s.read.reported.arrival
 }
 
 // seenMarker is the part of [chat.CarefulReading] that the readers of web pages implement too.

@@ -112,6 +112,7 @@ func TestBacklogBelowATentativeMessageStaysUnreadUntilTheFinalOrderCanHaveMovedI
 	n, s := watchEnd(t)
 	end := len(n.Messages["a"])
 	n.Messages["a"][end-1].State = chat.Tentative
+	n.Messages["a"][end-1].Mine = true
 	brought := fakenode.Message(end, "Dan")
 	brought.State, brought.Time = chat.Tentative, s.Now().Add(-time.Hour)
 	n.Messages["a"] = append(n.Messages["a"], brought)
