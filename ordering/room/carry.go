@@ -254,7 +254,8 @@ func (as *attestations) needsAttestation(p *peer) bool {
 // recovery (P11). A seat holder has that proof in its status.
 func (as *attestations) mustShowRecovery(p *peer) bool {
 	carriesProof := as.proven != nil && as.log.HasRecovery() && !as.status.Conf.Seats(as.cfg.Self)
-	return carriesProof && p.handshakeDone && !p.shownRecovery && as.graph.IsMember(p.device)
+	isReadyMember := p.handshakeDone && as.graph.IsMember(p.device)
+	return carriesProof && isReadyMember && !p.shownRecovery
 }
 
 // carriesOnlyDistrusted reports whether this replica's proof is signed by an earlier instance of v's device. v would ignore

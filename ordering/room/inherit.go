@@ -88,8 +88,9 @@ func (l *ledger) requestVector(p *peer) {
 	}
 }
 
-// holdsEntriesOf reports whether p has sent its vector, and every entry of it that may be final is on this disk. A
-// former member's entries are refused unless an order names them (H6), so they count only if p's order is to be kept.
+// holdsEntriesOf reports whether p has sent its vector, and every entry of it that may be final is on this disk. This
+// replica refuses a former member's entries unless a final order contains them (H6). It therefore waits for such entries only
+// if keepsOrder is set, which means that p's final order must be preserved.
 func (l *ledger) holdsEntriesOf(p *peer, keepsOrder bool) bool {
 	if !p.handshakeDone || p.vectorAt.IsZero() {
 		return false

@@ -72,6 +72,7 @@ func (l *ledger) needsRecovery() bool {
 
 // lostToRecovery reports whether a status shows that a recovery has replaced this replica's order. The control log
 // cannot always tell, because both sides of a split may have used the same terms.
+//
 // forwardedSeat is the proof of the seat in an attestation that the sender of s has just sent, or "".
 func (l *ledger) lostToRecovery(s *ordering.ReplicaStatus, forwardedSeat string) bool {
 	followsRecovery := l.log.ShowsMissedRecovery(s.Seat) || l.log.ShowsMissedRecovery(forwardedSeat)

@@ -11,8 +11,8 @@ import (
 
 // An administrator removes a person by removing each known device of that person. The person may have linked another
 // device concurrently. Every member that knows whose device that is stops serving it, and the administrator's node
-// removes it. That removal ends the open invites like any other (H6), because a member that did not know whose device it is may
-// have served it a message with a link. No user has asked for that, so those who made the invites are warned.
+// removes it. Like any removal, this automatic one ends the open invites (H6). An unaware member may have sent the missed
+// device a message that contains an invite link. No user asked for this removal, so the makers of those invites get a warning.
 
 // missedDevices returns the value of v.Missed. It leaves out the local person, and a person who was admitted again.
 func (vs *views) missedDevices(v *roomview.View) map[ordering.DeviceKey]ordering.DeviceKey {
