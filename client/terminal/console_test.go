@@ -111,6 +111,18 @@ func awaitSaid(t *testing.T, n *apitest.Node, line string) {
 	}
 }
 
+// awaitCall waits until the node has received a call that the client makes in the background.
+func awaitCall(t *testing.T, n *apitest.Node, call string) {
+	t.Helper()
+	deadline := time.Now().Add(patience)
+	for !slices.Contains(n.Calls(), call) {
+		if time.Now().After(deadline) {
+			t.Fatalf("no %q among the calls: %q", call, n.Calls())
+		}
+		time.Sleep(time.Millisecond)
+	}
+}
+
 // What a terminal sends for these keys.
 const (
 	up, down, left, right = "\x1b[A", "\x1b[B", "\x1b[D", "\x1b[C"
@@ -245,6 +257,7 @@ func TestTentativeMessagesAreConfirmedAndGetReadTicks(t *testing.T) {
 	p.until("Bob: lunch?")
 	p.press("yes" + enter)
 	awaitSaid(t, n, "Ana: yes")
+	awaitCall(t, n, "confirm "+lobbyID+" Ana n2/1")
 	n.SetReaders(chat.Reader{Person: chat.Person{Name: "Bob", ID: "00ff"}, Beyond: chat.MessageSetOf("n1/2")})
 	p.until("Ana: yes ✓✓\n")
 	if calls := strings.Join(n.Calls(), ", "); strings.Count(calls, "confirm "+lobbyID+" Ana n2/1") != 1 {
@@ -291,14 +304,17 @@ func TestCommandsReferToMessagesByDisplayedNumber(t *testing.T) {
 	p.until("-- /reply needs a message number or id, and the text of \n-- your reply.")
 	p.press("/forward 1,2 lobby" + enter)
 	p.until("-- 2 messages forwarded to lobby")
-	p.press("/hide 1,4" + enter)
+	p.press("/hide 2,4" + enter)
 	p.until("  4 Bob, to 3: (deleted on this node)")
-	p.press("/read 2" + enter + "/confirmations 3" + enter + ctrlD)
+	// Typing confirms the newest messages in the background, so only /read confirms the first one.
+	p.press("/read 1" + enter + "/confirmations 3" + enter + ctrlD)
 	if err := p.ends(); err != nil {
 		t.Error(err)
 	}
-	if calls := strings.Join(n.Calls(), ", "); !strings.Contains(calls, "confirm "+lobbyID+" Ana n2/2, confirmations "+lobbyID+" Ana n1/4") {
-		t.Errorf("calls: %s", calls)
+	for _, want := range []string{"confirm " + lobbyID + " Ana n2/1", "confirmations " + lobbyID + " Ana n1/4"} {
+		if calls := n.Calls(); !slices.Contains(calls, want) {
+			t.Errorf("no %q among the calls: %q", want, calls)
+		}
 	}
 	if got := said(t, n); !strings.Contains(got, "Ana: yes (to n2/1)") {
 		t.Errorf("said %q", got)
