@@ -44,6 +44,9 @@ func (c *Core) Recover(now time.Time) error {
 	return nil
 }
 
+// Recovering reports whether a recovery that [Core.Recover] started is still in progress.
+func (c *Core) Recovering() bool { return c.finality != nil && !c.finality.recovering.IsZero() }
+
 // askForEntries requests every peer's vector in a Lamport epoch. In that mode entries become final without a
 // log record, so peers may have final entries by the lost members that we lack.
 func (f *finality) askForEntries() {

@@ -46,8 +46,7 @@ type confAt struct {
 func (c *canon) checkLog(n *node, s *control.Save) {
 	w := n.w
 	d := n.disk
-	commitsAll := len(s.Append) > 0 && s.Hard != nil && s.Hard.Commit == s.Append[len(s.Append)-1].Index
-	recovery := n.recovering && commitsAll
+	recovery := n.recovering && c.commitsNewRecords(s)
 	if len(s.Append) > 0 && s.Append[0].Index <= d.checkedCommit {
 		c.checkOverwrite(n, s.Append[0].Index, recovery)
 	}
@@ -73,6 +72,16 @@ func (c *canon) checkLog(n *node, s *control.Save) {
 		d.term, d.vote = h.Term, h.Vote
 	}
 	c.checkCommitIndex(n)
+}
+
+// commitsNewRecords reports whether s appends a record that no log has had, and commits the record at once, as a
+// recovery does. A replica that catches up before its recovery also commits what it appends, but those records are known.
+func (c *canon) commitsNewRecords(s *control.Save) bool {
+	if len(s.Append) == 0 || s.Hard == nil {
+		return false
+	}
+	last := s.Append[len(s.Append)-1]
+	return s.Hard.Commit == last.Index && c.records[logPos{last.Index, last.Term}] == nil
 }
 
 // checkRecord checks a record that n has appended to its log, and returns the canonical copy. Records with the

@@ -303,7 +303,7 @@ func (n *node) recover() {
 			return
 		}
 		err := n.core.Recover(n.clock())
-		n.recovering = err == nil
+		n.recovering = n.core.Recovering() // a refused request does not cancel a recovery in progress
 		n.w.note(n.i, "goes on alone: %v", err)
 	})
 }
