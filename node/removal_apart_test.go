@@ -176,6 +176,32 @@ func TestRemovalIncludesADeviceThatWasLinkedAtTheSameTime(t *testing.T) {
 	})
 }
 
+func TestRepostedRemovalIncludesADeviceThatTheOldCopyLacked(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, desk := nodes[0], nodes[1], nodes[2]
+		backup := ana.copyDir()
+		ana.workAlone(func() { ana.say("after the backup") })
+		meetBriefly(ana, bob)
+		switchOn(desk)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop)
+		meetBriefly(bob, laptop)
+		ana.restore(backup)
+		ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid")) })
+
+		switchOn(ana, bob)
+		time.Sleep(2 * time.Minute)
+		for _, d := range []*rig{desk, laptop} {
+			if bob.inner().View().Member[d.host.Device] {
+				t.Errorf("%s is still a member", d.NodeID())
+			}
+		}
+	})
+}
+
 func TestInviterIsWarnedIfTheRemovalOfAMissedDeviceEndsItsInvite(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

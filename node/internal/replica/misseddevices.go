@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -106,4 +107,75 @@ func (r *Room) expelMissed(devices []ordering.DeviceKey) {
 			}
 		}
 	})
+}
+
+// expelledIn returns the devices that the decisions in run remove.
+func expelledIn(run ordering.Run) (devices []ordering.DeviceKey) {
+	for _, e := range run.Entries {
+		if d, isDecision := entrytext.DecisionIn(e); isDecision && d.Deed == ordering.Expel {
+			devices = append(devices, d.Device)
+		}
+	}
+	return devices
+}
+
+// expelUnseenDevices completes the removals that were reposted from a set-aside copy. A repost has every device of the room
+// in its causal past, so a device that its author never saw does not count as missed.
+func (l *orphans) expelUnseenDevices(ctx context.Context, aside ordering.RoomID, expelled []ordering.DeviceKey) error {
+	for _, removed := range expelled {
+		remaining, err := ask(ctx, l.calls, func() []admission { return l.remainingSiblings(removed) })
+		if err != nil {
+			return err
+		}
+		wasSeen, err := l.hadAnyOf(ctx, aside, remaining)
+		if err != nil {
+			return err
+		}
+		if wasSeen {
+			continue // the user removed one device, and left the person in the room
+		}
+		for _, a := range remaining {
+			if err := l.expel(ctx, a.device, l.outbox.View().TitleOf(a.device)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// admission is a member with the entry that admitted it last.
+type admission struct {
+	device ordering.DeviceKey
+	entry  ordering.Ref
+}
+
+// remainingSiblings returns the members that have the same owner as a removed device. It returns none for the local person,
+// for a person who was admitted again, and if this device may not remove them.
+func (l *orphans) remainingSiblings(removed ordering.DeviceKey) (siblings []admission) {
+	g, v := l.state.core.Graph(), l.outbox.View()
+	removal, isRemoved := g.Removal(removed)
+	owner, hasOwner := v.OwnerOf(removed)
+	if !isRemoved || !hasOwner || !g.IsAdmin(l.Host.Device) {
+		return nil
+	}
+	for _, d := range v.MembersOf(owner.Person) {
+		if g.AdmittedAfter(d, removal) || l.outbox.lines.isOwnDevice(d) {
+			return nil
+		}
+		if g.IsMember(d) {
+			siblings = append(siblings, admission{d, g.NewestAdmission(d)})
+		}
+	}
+	return siblings
+}
+
+// hadAnyOf reports whether a set-aside copy has the entry of one of the admissions.
+func (l *orphans) hadAnyOf(ctx context.Context, aside ordering.RoomID, admissions []admission) (bool, error) {
+	for _, a := range admissions {
+		had, err := l.hadEntry(ctx, aside, a.entry)
+		if had || err != nil {
+			return had, err
+		}
+	}
+	return false, nil
 }

@@ -34,6 +34,7 @@ type orphans struct {
 	outbox    *outbox
 	transfers *transfers
 	leaving   *pendingLeave
+	expel     func(ctx context.Context, device ordering.DeviceKey, title string) error
 
 	busy bool // recovery is running
 }
@@ -92,6 +93,7 @@ func (l *orphans) repostAll(ctx context.Context) (done bool, err error) {
 			return false, err
 		}
 		final := true
+		var expelled []ordering.DeviceKey
 		for run, err := range l.Host.Store.Runs(ctx, a.ID, wants, 0) {
 			if err != nil {
 				return false, err
@@ -108,7 +110,11 @@ func (l *orphans) repostAll(ctx context.Context) (done bool, err error) {
 					return false, err
 				}
 				final = final && said == 0
+				expelled = append(expelled, expelledIn(run)...)
 			}
+		}
+		if err := l.expelUnseenDevices(ctx, a.ID, expelled); err != nil {
+			return false, err
 		}
 		if !final {
 			done = false

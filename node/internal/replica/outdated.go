@@ -39,11 +39,16 @@ func (l *orphans) hadLine(ctx context.Context, aside ordering.RoomID, line *stor
 		old, found, err := l.Host.Store.Client(ctx, aside, line.ClientKey, line.ClientID)
 		return found && old.WallMS == line.WallMS, err
 	}
-	old, _, err := l.Host.Store.Entry(ctx, aside, line.ID)
+	return l.hadEntry(ctx, aside, ordering.Ref{EntryID: line.ID, Hash: line.Hash})
+}
+
+// hadEntry reports whether a set-aside copy has the given entry.
+func (l *orphans) hadEntry(ctx context.Context, aside ordering.RoomID, entry ordering.Ref) (bool, error) {
+	old, _, err := l.Host.Store.Entry(ctx, aside, entry.EntryID)
 	if errors.Is(err, storage.ErrNotFound) {
 		return false, nil
 	}
-	return err == nil && old.Hash() == line.Hash, err
+	return err == nil && old.Hash() == entry.Hash, err
 }
 
 // rivalsOf returns the room's lines that change the same value as e, an entry of a set-aside copy.

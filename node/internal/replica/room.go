@@ -238,6 +238,7 @@ func (r *Room) buildComponents() {
 		outbox:    r.outbox,
 		transfers: r.transfers,
 		leaving:   r.leaving,
+		expel:     r.Expel,
 	}
 	r.sharing = &sharing{
 		ID:         r.ID,
