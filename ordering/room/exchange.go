@@ -418,10 +418,14 @@ func (x *exchange) handleTips(d ordering.DeviceKey, view []ordering.Origin, tips
 			continue
 		}
 		p.holdsUpTo(view[i], t.Seq)
-		x.holders.upTo(d, view[i], t.Seq)
+		// The sides of a split can have different views with the same epoch number, so a tip may be that of another chain.
+		_, held := x.graph.Resolve(view[i], t)
+		if held || !x.holders.isOwn(view[i]) {
+			x.holders.upTo(d, view[i], t.Seq)
+		}
 		if t.Seq > reach[view[i]] {
 			x.scheduleFetch()
-		} else if _, held := x.graph.Resolve(view[i], t); !held {
+		} else if !held {
 			x.seekTip(view[i], t)
 		}
 	}

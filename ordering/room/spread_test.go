@@ -1,6 +1,7 @@
 package room
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -120,6 +121,24 @@ func TestForwardedAcksCountOnlyFromSeatHolder(t *testing.T) {
 		if got := observer.core.Order().FinalIndex; got != c.finals {
 			t.Errorf("after a bundle from node %d, %d messages are final", c.sender, got)
 		}
+	}
+}
+
+func TestAckForAnotherViewIsNoEvidenceAboutOwnEntries(t *testing.T) {
+	w := newLargeRoom(t, 3, ordering.Lamport)
+	author, peer := w.nodes[0], w.nodes[1]
+	w.lose = func(int, int, ordering.Message) bool { return true }
+	written := author.say(line)[0]
+	author.drive()
+	epoch := author.core.finality.list.Epoch()
+	ack := &ordering.Ack{Instance: peer.self.Instance, Epoch: epoch.N, Have: make([]ordering.Tip, len(epoch.View))}
+	ack.Have[slices.Index(epoch.View, author.self)] = ordering.TipOf(written.Seq+5, ordering.Hash{1})
+	author.expect(author.core.Hear(w.now, peer.self.Device, ack))
+	if author.core.Holds(peer.self.Device, written.EntryID) {
+		t.Error("the message counts as delivered")
+	}
+	if author.core.LacksOwnEntries() {
+		t.Error("the author believes that it was restored from a backup")
 	}
 }
 
