@@ -120,7 +120,10 @@ func (as *attestations) offerAwaited() {
 		as.log.DropAttested()
 	}
 	p := as.awaited
-	if p == nil || p.offerAt.IsZero() || as.now.Before(p.offerAt) || !as.trusts(p.Attestation) {
+	if p == nil || p.offerAt.IsZero() || !as.trusts(p.Attestation) {
+		return
+	}
+	if as.now.Before(p.offerAt) && as.mayGetRecords() {
 		return
 	}
 	hasList := func(v ordering.Origin) bool {
@@ -131,6 +134,18 @@ func (as *attestations) offerAwaited() {
 		p.offerAt = time.Time{}
 		as.log.HoldAttested(p.From.Device, p.Snapshot)
 	}
+}
+
+// mayGetRecords reports whether a peer may send committed records to this replica (P5). A leader may, and a majority may
+// elect one. The other seat holders serve only the members without a seat.
+func (as *attestations) mayGetRecords() bool {
+	hasSeat := func(p *peer) bool { return as.peers.hasSeat(p.device) }
+	isServed := !as.status.Conf.Seats(as.cfg.Self) && slices.ContainsFunc(as.peers.all(), hasSeat)
+	knowsLeader := func(v ordering.Origin) bool {
+		s := as.peers.statusOf(v)
+		return s != nil && s.Leader != ordering.Origin{}
+	}
+	return isServed || len(as.lostVoters()) == 0 || slices.ContainsFunc(as.peers.instances(), knowsLeader)
 }
 
 // deadline returns when an attestation is next due to be sent or offered, or zero.

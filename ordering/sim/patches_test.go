@@ -68,6 +68,13 @@ var patches = []struct {
 		scene: "p15_short_meeting",
 	},
 	{
+		bug:   "P15: a member waits for records that nobody can send",
+		file:  "room/carry.go",
+		right: "as.now.Before(p.offerAt) && as.mayGetRecords()",
+		wrong: "as.now.Before(p.offerAt)",
+		scene: "p15_short_meeting",
+	},
+	{
 		bug:   "P15: the attestation of a single message waits for a second",
 		file:  "room/carry.go",
 		right: "p.attested.at.Add(interval))",
@@ -201,11 +208,11 @@ var patches = []struct {
 		scene: "p03_blocked_member",
 	},
 	{
-		bug:   "P11: a member on the other side of a split gets attestations",
+		bug:   "P11: a member on the other side of a split is treated like any other when attesting",
 		file:  "room/carry.go",
 		right: "if as.isOnOtherSide(instance) {",
 		wrong: "if false {",
-		scene: "p03_blocked_member",
+		scene: "p11_recovery_travels",
 	},
 	{
 		bug:   "B12: a device outside the room counts as a path to an absent member",

@@ -13,7 +13,7 @@ import (
 // How long after its insertion an older message can first count as read.
 const (
 	minLateShown          = time.Second     // the next batch of a backlog may push the message off the screen
-	minLateTentativeShown = 4 * time.Second // the final order may move the message, and a member passes it on in about 3 s (P15)
+	minLateTentativeShown = 4 * time.Second // the final order may move the message, and a member passes it on within about 3 s (P15)
 )
 
 // readState tracks how far the user has read in the open room. Messages count as read up to an arrival number,
