@@ -460,6 +460,7 @@ func (r *Room) flush() {
 		}
 		r.outbox.answer(nil)
 		if ready.Install != nil {
+			r.afterPersist(ready.Persist, keys) // entries and their keys can share a commit with the snapshot
 			if err := r.load(r.ctx); err != nil {
 				r.markBroken(err)
 				return
