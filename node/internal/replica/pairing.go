@@ -17,6 +17,7 @@ func (vs *views) notifyPairChange(old, v *roomview.View, membersChanged bool) {
 	}
 	if membersChanged && !v.Private() {
 		vs.Siblings.RefreshDirects()
+		vs.Directs.Wake() // a waiting request may have a new addressee
 	}
 	if !v.Private() || old == nil {
 		return
