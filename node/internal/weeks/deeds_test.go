@@ -54,7 +54,8 @@ func (s *screen) learns(d *deed, from *device) bool {
 	case r.leftOn[from]:
 		mayHaveTold := r.hasToldOfLeaving(from) || r.hasLeaverMetOtherThan(from, s.device)
 		meets := r.knownToLeaver[from][s.device] && (s.lists(from) || !mayHaveTold)
-		return d.from == from && s.exchanges() && meets && !s.rejects(from)
+		isRefused := s.rejects(from) || s.hasRemovalOf(from)
+		return d.from == from && s.exchanges() && meets && !isRefused
 	case d.concerns == s.device.person:
 		return from.screens[r].exchanges() && (s.lists(from) || r.requests[s.device].names(from))
 	}
@@ -75,6 +76,12 @@ func (s *screen) rejects(d *device) bool {
 		d = admitter
 	}
 	return false
+}
+
+// hasRemovalOf reports whether this device knows d as removed. It takes none of d's own entries from d then (H6).
+func (s *screen) hasRemovalOf(d *device) bool {
+	isCurrent := func(line chat.Message) bool { return !s.model.pastRemovals[line.ID] }
+	return !s.lists(d) && slices.ContainsFunc(s.removalsOf(d.person), isCurrent)
 }
 
 // hasToldOfLeaving reports whether a member has learnt that a device has left. The device then stops looking for members.
