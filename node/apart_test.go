@@ -130,6 +130,44 @@ func TestLeaverHandsOverAFileWhoseSenderHasLeft(t *testing.T) {
 	})
 }
 
+func TestLeaverHandsOverAFileThatItCarriesForAMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		room := cid.inner().ID.String()
+		var id string
+		bob.workAlone(func() { id = bob.sends("film.bin", video, "").ID })
+		meetBriefly(bob, cid)
+		cid.workAlone(func() { cid.leaveAndDelete(lobby) })
+		meetBriefly(ana, cid)
+		cid.workAlone(func() { cid.wantRoomOnDisk(room, false) })
+		ana.workAlone(func() { ana.wantFile(id, chat.FileHere) })
+	})
+}
+
+func TestMemberWhoReturnsAfterDeletionCarriesItsOwnFileAndSeesItDelivered(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob := nodes[0], nodes[1]
+		var id string
+		bob.workAlone(func() {
+			id = bob.sends("film.bin", video, "").ID
+			bob.leaveAndDelete(lobby)
+		})
+		meetBriefly(ana, bob)
+
+		switchOn(ana, bob)
+		bob.join(ana.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		bob.wantFile(id, chat.FileHere)
+		if received := bob.shown(id).Received; received != 2 {
+			t.Errorf("the message has reached %d people, want 2", received)
+		}
+	})
+}
+
 func TestLeaverKeepsItsFileUntilAMemberRequestsIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -181,18 +181,15 @@ func carriesIn(v *roomview.View) bool {
 }
 
 // mayCarry reports whether the user's settings allow downloading f, and a copy is needed: another member may lack the
-// file, or its author has left the room.
+// file, or its author or a connected peer has left the room. A file of this device is missing after a return or a restore.
 func (c *Cache) mayCarry(f attachment) bool {
 	v, author := f.room.View(), f.message.Origin.Device
 	others := len(v.Member) - 1 + len(v.Phones.List) - v.Phones.Removed
-	if v.Member[author] {
+	if v.Member[author] && author != c.host.Device {
 		others--
 	}
-	isNeeded := others > 0 || v.HasLeft(author)
-	if !isNeeded || author == c.host.Device {
-		return false
-	}
-	return carriesIn(v) && c.acceptsFrom(v, author)
+	isNeeded := others > 0 || v.HasLeft(author) || len(v.Leavers) > 0
+	return isNeeded && carriesIn(v) && c.acceptsFrom(v, author)
 }
 
 // findHolder asks the connected peers for a complete copy of f. It skips the peers in silent, and adds those that do

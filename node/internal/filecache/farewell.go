@@ -44,34 +44,40 @@ func (c *Cache) ServeArrived(d ordering.DeviceKey, req wire.MailRequest) wire.Ma
 	return wire.MailReply{Data: req.Data}
 }
 
-// Owes reports whether this device has a recent file that no other member has, and that another person could still get.
-// Only the files count that this device, or another that has left, has sent to the room. It reports true until
-// [Cache.Resume] has listed the files.
+// Owes reports whether this device has a recent file that another person could still get, and that no member has besides
+// its sender. Only the files count that this device has sent or carries, or whose sender has left the room. It reports true
+// until [Cache.Resume] has listed the files.
 func (ds *Deliveries) Owes(r *replica.Room) bool {
 	if !ds.resumed.Load() {
 		return true
 	}
 	ctx, v := context.Background(), r.View()
 	isOfOtherPerson := ds.isOfOtherPerson(v)
-	hasAudience := slices.ContainsFunc(slices.Collect(maps.Keys(v.Member)), isOfOtherPerson)
-	if !hasAudience || v.Pair.Blocked {
+	members := slices.Collect(maps.Keys(v.Member))
+	if !slices.ContainsFunc(members, isOfOtherPerson) || v.Pair.Blocked {
 		return false
 	}
 	ds.trackOrphans(ctx, r)
-	isOtherMember := func(d ordering.DeviceKey) bool { return v.Member[d] && isOfOtherPerson(d) }
 	return slices.ContainsFunc(ds.sentIn(r.ID), func(f sentFile) bool {
 		sender := f.entry.Origin.Device
-		if sender != ds.host.Device && !v.HasLeft(sender) || ds.host.Since(f.written) >= DeliveryPeriod {
+		if sender != ds.host.Device && !ds.mustHandOver(v, f) || ds.host.Since(f.written) >= DeliveryPeriod {
 			return false
 		}
+		isRecipient := func(d ordering.DeviceKey) bool { return v.Member[d] && isOfOtherPerson(d) && d != sender }
 		to := ds.deliveryOf(ctx, v, f)
-		isDelivered := to.Mailed || slices.ContainsFunc(to.Holders, isOtherMember)
-		return !isDelivered && ds.isOnOffer(ctx, r.ID, f)
+		isDelivered := to.Mailed || slices.ContainsFunc(to.Holders, isRecipient)
+		return !isDelivered && slices.ContainsFunc(members, isRecipient) && ds.isOnOffer(ctx, r.ID, f)
 	})
 }
 
-// trackOrphans tracks the recent files that this device has, and whose senders have left the room. This device may have
-// the last copy.
+// mustHandOver reports whether this device passes on another device's file before it stops taking part. It may have the
+// last copy of a file whose sender has left, and the only copy of a carried file that the other members will ever meet.
+func (ds *Deliveries) mustHandOver(v *roomview.View, f sentFile) bool {
+	sender := f.entry.Origin.Device
+	return v.HasLeft(sender) || v.Member[sender] && ds.store.Carried(f.id)
+}
+
+// trackOrphans tracks the recent files of other devices that this device has, and must hand over.
 func (ds *Deliveries) trackOrphans(ctx context.Context, r *replica.Room) {
 	var orphans []sentFile
 	for row, err := range ds.host.Store.FilesSince(ctx, r.ID, ds.host.Now().Add(-DeliveryPeriod)) {
@@ -81,7 +87,7 @@ func (ds *Deliveries) trackOrphans(ctx context.Context, r *replica.Room) {
 		}
 		f := sentFile{entry: row.ID, id: files.ID(row.Line.File.ID), written: entrytext.WrittenAt(row.WallMS)}
 		isTracked := slices.ContainsFunc(ds.sentIn(r.ID), func(o sentFile) bool { return o.entry == f.entry })
-		if r.View().HasLeft(row.ID.Origin.Device) && !isTracked && ds.store.Has(f.id) {
+		if ds.mustHandOver(r.View(), f) && !isTracked && ds.store.Has(f.id) {
 			orphans = append(orphans, f)
 		}
 	}

@@ -54,6 +54,9 @@ func (ds *Deliveries) came(r *replica.Room, e *ordering.Entry, file *ordering.Fi
 		select {
 		case <-ctx.Done():
 		case <-time.After(uploadGrace):
+			for _, d := range r.View().Connected { // during a join, the view did not list the members yet
+				ds.probe(ctx, r, d, f.id, false)
+			}
 			if slices.Contains(ds.undelivered(ctx, r.View()), f) {
 				ds.host.Notify(chat.Changes{Node: true})
 			}

@@ -26,7 +26,7 @@ type Env struct {
 
 	// OnPeersChanged, if set, is called after a view is published in which other peers are reachable than before.
 	OnPeersChanged func(*Room)
-	// OwesFiles, if set, reports whether this device has sent a file that no other person has yet.
+	// OwesFiles, if set, reports whether this device has a file to hand over before it stops taking part.
 	OwesFiles func(*Room) bool
 }
 
