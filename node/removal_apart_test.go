@@ -62,6 +62,37 @@ func TestMemberReturnsWhenTheRemovalThatItWasShownIsOverruled(t *testing.T) {
 	})
 }
 
+func TestDeletionByAnAdministratorWhoWasRemovedElsewhereHasNoEffect(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan", "Eva") // five voters, so two make nothing final
+		ana, bob, cid, dan := nodes[0], nodes[1], nodes[2], nodes[3]
+		ana.promote(bob)
+		id := cid.say("who let him in?").ID
+		time.Sleep(time.Minute)
+		switchOff(nodes...)
+		ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob")) })
+		bob.workAlone(func() { bob.does(chat.KindDeleted, id, "") })
+		meetBriefly(bob, cid)
+		cid.workAlone(func() {
+			if m := cid.shown(id); !m.Deleted() {
+				t.Fatal("the deletion has not reached Cid")
+			}
+			cid.say("this depends on the deletion")
+		})
+		meetBriefly(ana, cid)
+
+		switchOn(ana, cid, dan, nodes[4])
+		ana.untilFinal(ana.say("everything is final").ID)
+		time.Sleep(time.Minute)
+		for _, r := range []*rig{ana, cid, dan} {
+			if m := r.shown(id); m.Text != "who let him in?" {
+				t.Errorf("%s shows %q, deleted by %q", r.NodeID(), m.Text, m.DeletedBy.Name)
+			}
+		}
+	})
+}
+
 func TestDeviceThatWasShownItsRemovalTakesNothingFromAnUnawareMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -249,6 +249,8 @@ func ChangeWords(m *chat.Message) string {
 		return ChangeWordsOf(m, "a message")
 	}
 	switch {
+	case m.Change.Overruled && m.Kind == chat.KindTimer:
+		return changed(m) + " (undone by what was done on another computer; messages that were written under it keep their timer)"
 	case m.Change.Overruled && m.Kind.SetsValue():
 		return changed(m) + " (without effect: it conflicts with what was done on another computer)"
 	case m.Change.Overruled:
@@ -350,6 +352,8 @@ func ChangeWordsOf(m *chat.Message, message string) string {
 	switch {
 	case m.Change.Overruled && m.Kind.Pins():
 		message += " (without effect: a later change counts, or only administrators may pin)"
+	case m.Change.Overruled && m.Kind == chat.KindDeleted:
+		message += " (without effect: that administrator's rights had been withdrawn)"
 	case m.Change.Overruled:
 		message += " (without effect: a later change counts)"
 	}

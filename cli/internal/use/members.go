@@ -126,7 +126,8 @@ func tellOfUnseenDecisions(env command.Env, devices []chat.Member) {
 	isAbsentAdmin := func(m chat.Member) bool { return m.Admin > 0 && !m.Self && m.State != chat.PeerConnected }
 	if slices.ContainsFunc(devices, isAbsentAdmin) {
 		env.Tell("What that member did as an administrator is undone, unless this computer has already heard of it.",
-			"The history marks such changes when they arrive, and you can repeat them. Deleted messages stay deleted.")
+			"The history marks such changes when they arrive, and you can repeat them. "+
+				"A deleted message returns, except on computers that have already erased it.")
 	}
 }
 

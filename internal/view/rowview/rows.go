@@ -398,6 +398,9 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 
 // overruledText adds to the text of a system line that the change has no effect.
 func overruledText(lang locale.Language, kind chat.Kind, line string) string {
+	if kind == chat.KindTimer {
+		return lang.Tr(phrase.TimerUndone, locale.Args{"Line": line})
+	}
 	if kind.SetsValue() {
 		return lang.Tr(phrase.Outdated, locale.Args{"Line": line})
 	}

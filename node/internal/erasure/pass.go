@@ -144,6 +144,9 @@ func (t *roomTimers) inPages(ctx context.Context, records []storage.Expiry,
 			if err != nil {
 				return err
 			}
+			changes = slices.DeleteFunc(changes, func(c storage.Row) bool {
+				return roomview.IsVoidDeletion(&c, &row, t.room.View().Overruled)
+			})
 			messages[i] = &message{record, row, changes}
 		}
 		if err := handle(ctx, messages); err != nil {

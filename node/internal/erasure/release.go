@@ -7,6 +7,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
@@ -37,18 +38,25 @@ func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 	return nil
 }
 
-// eraseBy erases the targets of the final deletions, and reports whether any other deletion is still
-// tentative. The texts are erased last, because a remaining text marks the work as unfinished.
+// eraseBy erases the targets of the final deletions, and reports whether any other deletion may still take
+// effect. The texts are erased last, because a remaining text marks the work as unfinished.
 func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []storage.Row) (waits bool, err error) {
 	var texts []storage.Row
 	released := make(ordering.Released)
+	// The room's view may be older than the deletions.
+	overruled, err := replica.Inspect(ctx, r, func(c *core.Core) []ordering.EntryID { return c.Graph().Overruled() })
+	if err != nil {
+		return false, err
+	}
 	for _, d := range deletions {
 		of, err := x.host.Store.Find(ctx, r.ID, ordering.OriginTag(d.Line.ReplyTo.Origin), d.Line.ReplyTo.Seq)
 		if err != nil || !entrytext.Changes(&d, &of) || x.history.IsExpiry(ctx, r, &d, &of) {
 			continue
 		}
-		switch d.Index {
-		case 0:
+		switch {
+		case roomview.IsVoidDeletion(&d, &of, overruled):
+			waits = true // the entry that overrules it may be overruled in turn
+		case d.Index == 0:
 			waits = true
 			err := errors.Join(x.anticipate(ctx, &d, &of), x.collectRetracted(ctx, r, &d, &of, released))
 			if err != nil {
@@ -155,6 +163,9 @@ func (x *Eraser) Released(
 	}
 	if err != nil {
 		return nil, err
+	}
+	if r.View().Overrules(deletion, &of) {
+		return nil, nil
 	}
 	if x.history.IsExpiry(ctx, r, deletion, &of) { // its releases are queued when no member needs the message
 		return nil, nil

@@ -32,7 +32,7 @@ func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message
 	case c.Kind == ordering.LineEdited && entrytext.Changes(c, &of) && h.isDeleted(ctx, r, &of):
 		m.Hide() // the text is erased only once the deletion is final
 	case entrytext.Changes(c, &of):
-		m.Change.Overruled = r.View().OverrulesPin(c) || h.isOutdated(ctx, r, c, &of)
+		m.Change.Overruled = r.View().Overrules(c, &of) || h.isOutdated(ctx, r, c, &of)
 	case arrivedErased, erasedWithTarget:
 		m.Hide()
 	default: // for example, an edit of another person's message
@@ -47,7 +47,7 @@ func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Ro
 	all, err := h.storedChanges(ctx, r, of)
 	v := r.View()
 	valid := slices.DeleteFunc(all, func(c storage.Row) bool {
-		return !entrytext.Changes(&c, of) || v.OverrulesPin(&c) || h.IsExpiry(ctx, r, &c, of)
+		return !entrytext.Changes(&c, of) || v.Overrules(&c, of) || h.IsExpiry(ctx, r, &c, of)
 	})
 	if err == nil {
 		err = h.sortByValue(ctx, r.ID, valid)

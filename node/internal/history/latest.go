@@ -91,6 +91,6 @@ func (h *History) rivalsOf(ctx context.Context, r *replica.Room, c, of *storage.
 	}
 	v := r.View()
 	return slices.DeleteFunc(rivals, func(x storage.Row) bool {
-		return !entrytext.SetSameValue(c, &x) || !entrytext.Changes(&x, of) || v.OverrulesPin(&x)
+		return !entrytext.SetSameValue(c, &x) || !entrytext.Changes(&x, of) || v.Overrules(&x, of)
 	}), err
 }

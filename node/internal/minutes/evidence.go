@@ -212,7 +212,8 @@ func (f *evidenceCollector) addMessage(ctx context.Context, row *storage.Row, x 
 func (f *evidenceCollector) addDeletion(ctx context.Context, m *message) error {
 	changes, err := f.Store.Changes(ctx, f.Room.ID, m.row.ID, m.row.ClientKey)
 	for _, c := range changes {
-		if entrytext.KindOf(c.Kind, c.Deed) != chat.KindDeleted || !entrytext.Changes(&c, m.row) {
+		isDeletion := entrytext.KindOf(c.Kind, c.Deed) == chat.KindDeleted && entrytext.Changes(&c, m.row)
+		if !isDeletion || f.Room.View().Overrules(&c, m.row) {
 			continue
 		}
 		x, err := f.exhibit(ctx, minutes.Deletion, c.ID, c.Hash)

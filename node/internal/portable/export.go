@@ -56,7 +56,7 @@ func (as *Archives) ExportWithout(
 	}
 	v := r.View()
 	x := NewExporter(as.host.Store, v.Meta, r.Keyring(), v.NameOf)
-	deleted, err := as.awaitingErasure(ctx, r.ID)
+	deleted, err := as.awaitingErasure(ctx, r)
 	if err != nil {
 		return err
 	}
@@ -88,20 +88,20 @@ func (as *Archives) ExportWithout(
 }
 
 // awaitingErasure returns the deleted messages whose texts are still stored, as they are until the deletion is final.
-func (as *Archives) awaitingErasure(ctx context.Context, room ordering.RoomID) (map[ordering.EntryID]bool, error) {
+func (as *Archives) awaitingErasure(ctx context.Context, r *replica.Room) (map[ordering.EntryID]bool, error) {
 	deleted := map[ordering.EntryID]bool{}
 	for after := uint64(0); ; {
-		deletions, err := as.host.Store.Deletions(ctx, room, after, chat.MaxPage)
+		deletions, err := as.host.Store.Deletions(ctx, r.ID, after, chat.MaxPage)
 		if err != nil || len(deletions) == 0 {
 			return deleted, err
 		}
 		for _, d := range deletions {
 			after = d.Arrival
-			of, err := as.host.Store.Find(ctx, room, ordering.OriginTag(d.Line.ReplyTo.Origin), d.Line.ReplyTo.Seq)
+			of, err := as.host.Store.Find(ctx, r.ID, ordering.OriginTag(d.Line.ReplyTo.Origin), d.Line.ReplyTo.Seq)
 			if err != nil && !errors.Is(err, storage.ErrNotFound) {
 				return nil, err
 			}
-			if err == nil && entrytext.Changes(&d, &of) {
+			if err == nil && entrytext.Changes(&d, &of) && !r.View().Overrules(&d, &of) {
 				deleted[of.ID] = true
 			}
 		}

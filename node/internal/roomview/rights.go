@@ -93,6 +93,17 @@ func (v *View) OverrulesPin(c *storage.Row) bool {
 	return by != nil && !slices.Contains(by, c.ID.Origin.Device)
 }
 
+// Overrules reports whether the change c of the message of does not count, because its author lacked the right to it.
+func (v *View) Overrules(c, of *storage.Row) bool {
+	return v.OverrulesPin(c) || IsVoidDeletion(c, of, v.Overruled)
+}
+
+// IsVoidDeletion reports whether c is an administrator's deletion among the overruled decisions. A deletion that has
+// already erased the message still counts on this device, because there is no text to show.
+func IsVoidDeletion(c, of *storage.Row, overruled []ordering.EntryID) bool {
+	return c.Deed == ordering.Delete && !of.Line.Empty() && slices.Contains(overruled, c.ID)
+}
+
 // RequireCreator returns an error unless this device is the room's creator or the creator's successor.
 func (v *View) RequireCreator(act string) error {
 	made := slices.IndexFunc(v.Members, func(m dag.Member) bool { return m.Device == v.Founder })
