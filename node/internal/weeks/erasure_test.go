@@ -228,8 +228,11 @@ func (s *screen) findsShownTexts() error {
 	}
 	hits := s.search()
 	for _, m := range s.model.messages {
-		found := slices.ContainsFunc(hits, func(hit chat.Message) bool { return hit.ID == m.id })
-		if !found && s.showsText(m) && !s.world.everBlocked(s.device.person, m.author) {
+		if !s.showsText(m) || s.world.everBlocked(s.device.person, m.author) {
+			continue
+		}
+		shownID := s.lineOf(m).ID // a reposted message has two ids
+		if !slices.ContainsFunc(hits, func(hit chat.Message) bool { return hit.ID == shownID }) {
 			return fmt.Errorf("%s is not found", m.name)
 		}
 	}
