@@ -99,6 +99,26 @@ func TestANewGroupReachesALinkedDeviceThroughAMemberOfOnlyThatGroup(t *testing.T
 	})
 }
 
+func TestAPersonsFirstGroupReachesALinkedDeviceThroughAMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop := start(t, loopback(t, "desk")), start(t, loopback(t, "laptop"))
+		desk.succeeds(desk.SetUsername(t.Context(), "Ana"))
+		laptop.succeeds(laptop.LinkDevice(t.Context(), must(desk.LinkCode(t.Context(), ""))(t)))
+		time.Sleep(meetingTime)
+		laptop.stop()
+		cid := start(t, loopback(t, "Cid"))
+		must(cid.CreateRoom(t.Context(), "choir", chat.Leader))(t)
+		must(desk.JoinRoom(t.Context(), must(cid.Invite(t.Context(), chat.InviteOptions{Room: "choir"}))(t)))(t)
+		time.Sleep(meetingTime)
+		desk.stop()
+
+		switchOn(laptop)
+		cid.host.Net.Meet(laptop.Addrs()) // as on a local network
+		laptop.untilInside("choir")
+	})
+}
+
 func TestDeviceThatKnowsOfItsUnlinkingWritesInNoRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -29,8 +29,7 @@ import (
 func (ds *Devices) readmitAbsent(ctx context.Context, tried map[ordering.Ref]bool) (errs error) {
 	for _, r := range ds.groups() {
 		v := r.View()
-		needsAdmin := slices.Contains(v.Rules, chat.RuleAsk) || slices.Contains(v.Rules, chat.RuleClass)
-		if v.Leaving || needsAdmin && !v.IsAdmin(ds.host.Device) {
+		if !ds.mayAdmitLinked(v) {
 			continue
 		}
 		for _, linked := range ds.Book().Linked() {

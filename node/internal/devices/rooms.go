@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 )
@@ -72,6 +74,37 @@ func (ds *Devices) admitToDirects(ctx context.Context, tried map[deviceInRoom]bo
 		}
 	}
 	return errs
+}
+
+// linkingTime is how long a new linked device may take to connect. It then gets invites, which name more members than a
+// pushed Admit entry does.
+const linkingTime = 5 * time.Second
+
+// admitToFirstGroups admits the linked devices that are off to the person's groups, if they have no group in which a letter
+// could reach them. The members then push the Admit entries to them. tried records the attempts.
+func (ds *Devices) admitToFirstGroups(ctx context.Context, tried map[deviceInRoom]bool) (errs error) {
+	for _, r := range ds.groups() {
+		if !ds.mayAdmitLinked(r.View()) || !r.View().EverHadAudience() {
+			continue
+		}
+		for _, linked := range invites.Of(r).AbsentLinkedDevices() {
+			d, attempt := linked.Key, deviceInRoom{linked.Key, r.ID}
+			isBeingLinked := ds.host.Since(linked.Since) < linkingTime
+			if tried[attempt] || isBeingLinked || len(ds.carriersTo(d)) > 0 {
+				continue
+			}
+			tried[attempt] = true
+			_, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(linked.Name, "?"))
+			errs = errors.Join(errs, err)
+		}
+	}
+	return errs
+}
+
+// mayAdmitLinked reports whether this device can admit a linked device to a group without asking an administrator.
+func (ds *Devices) mayAdmitLinked(v *roomview.View) bool {
+	needsAdmin := slices.Contains(v.Rules, chat.RuleAsk) || slices.Contains(v.Rules, chat.RuleClass)
+	return !v.Leaving && (!needsAdmin || v.IsAdmin(ds.host.Device))
 }
 
 // sharesGroup reports whether one of the person's groups has both the linked device d and the person p.

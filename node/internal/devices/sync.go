@@ -55,6 +55,7 @@ func (ds *Devices) Run(ctx context.Context) {
 			ds.expelRemoved(ctx),
 			ds.claimAbsent(ctx),
 			ds.readmitAbsent(ctx, readmitted),
+			ds.admitToFirstGroups(ctx, admitted),
 			ds.admitToDirects(ctx, admitted),
 			ds.appointLinked(ctx, appointed),
 			ds.sendViaMembers(ctx, carried),
