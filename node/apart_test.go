@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"testing"
@@ -845,6 +846,33 @@ func TestDeletionThatNobodyHasIsMarkedOnItsMessage(t *testing.T) {
 		if bob.shown(id).EditUndelivered {
 			t.Error("the deletion counts as undelivered")
 		}
+	})
+}
+
+func TestReadersAreToldWhenADeletionIsDelivered(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan", "Eva") // five voters, so the deletion stays tentative
+		ana, bob := nodes[0], nodes[1]
+		id := bob.tell("wrong room")
+		time.Sleep(time.Minute)
+		switchOff(nodes...)
+		switchOn(bob)
+		bob.does(chat.KindDeleted, id, "")
+		time.Sleep(meetingTime)
+		deleted := bob.shown(id)
+
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		changes := bob.Changes(ctx)
+		switchOn(ana)
+		for c := range changes {
+			from := c.Rooms[deleted.RoomID]
+			if from != "" && from <= deleted.Position && !bob.shown(id).EditUndelivered {
+				return
+			}
+		}
+		t.Error("no change covers the deleted message")
 	})
 }
 

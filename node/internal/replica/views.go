@@ -458,7 +458,7 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 				return chat.BeforeAll
 			}
 			from = chat.FirstOf(from, hex.EncodeToString(row.Place()))
-			if row.Kind == ordering.LineEdited {
+			if row.Kind == ordering.LineEdited || row.Kind == ordering.LineDeleted {
 				from = chat.FirstOf(from, vs.placeOfTarget(&row))
 			}
 		}
@@ -466,9 +466,10 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 	return from
 }
 
-// placeOfTarget returns the position of the message that an edit changes. That message shows whether the edit is delivered.
-func (vs *views) placeOfTarget(edit *storage.Row) string {
-	id := edit.Line.ReplyTo
+// placeOfTarget returns the position of the message that an edit or a deletion changes. That message shows whether the change
+// is delivered.
+func (vs *views) placeOfTarget(change *storage.Row) string {
+	id := change.Line.ReplyTo
 	if id == nil {
 		return ""
 	}
