@@ -354,6 +354,14 @@ func TestAdminIsWarnedIfUnlinkingADeviceUndoesItsRemovalOfAMember(t *testing.T) 
 		if _, isWarned := desk.warned(chat.WarnReinstated); isWarned {
 			t.Error("the warning outlasts the second removal")
 		}
+
+		switchOn(carla)
+		time.Sleep(meetingTime)
+		carla.join(desk.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		if _, isWarned := desk.warned(chat.WarnReinstated); isWarned {
+			t.Error("the warning is back after Carla was invited again")
+		}
 	})
 }
 

@@ -225,13 +225,15 @@ func (g *Graph) LostAppointments() (list []ordering.EntryID) {
 	return list
 }
 
-// Reinstated returns the members whose removal was overruled. For each, it has the latest wall clock of that removal
-// and of the changes to its author's rights.
+// Reinstated returns the members whose removal was overruled, and that were not admitted again since. For each, it has the
+// latest wall clock of that removal and of the changes to its author's rights.
 func (g *Graph) Reinstated() map[ordering.DeviceKey]int64 {
 	m := &g.members
 	reinstated := make(map[ordering.DeviceKey]int64)
 	for i, removal := range m.where(m.all, (*fact).removes) {
-		if m.inEffect(m.all, i) || !m.isMember(m.all, removal.device) {
+		isLaterAdmission := func(j int) bool { return admitting(&m.list[j]) && m.list[j].past.has(i) }
+		wasAdmittedSince := slices.ContainsFunc(m.about[removal.device], isLaterAdmission)
+		if m.inEffect(m.all, i) || !m.isMember(m.all, removal.device) || wasAdmittedSince {
 			continue
 		}
 		at := max(reinstated[removal.device], removal.wallMS)
