@@ -102,7 +102,9 @@ func (v *View) lacksWitnesses() bool {
 // those members may have the vote by now.
 func (v *View) PossibleVoters() (absent []ordering.Origin) {
 	waitsForUnknownVoters := v.Order.Behind && v.Order.Tentative > 0
-	hasOtherExplanation := len(v.Settlers) > 0 || v.NeedsFormerVoters()
+	hasLongerList := func(r core.Replica) bool { return r.FinalIndex > v.Order.FinalIndex }
+	isCatchingUp := slices.ContainsFunc(v.Order.Replicas, hasLongerList) // a former voter may have handed over since
+	hasOtherExplanation := len(v.Settlers) > 0 || v.NeedsFormerVoters() && !isCatchingUp
 	if !waitsForUnknownVoters || hasOtherExplanation {
 		return nil
 	}
