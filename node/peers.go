@@ -347,11 +347,12 @@ func (n handler) ServeFetch(
 	return false, nil
 }
 
-// isUnlistedMember reports whether d has both proved to know a room's group secret, and shown a credible admission that
-// the room does not have yet.
+// isUnlistedMember reports whether d has shown a credible admission that the room does not have yet. An unknown device must
+// also have proved to know the group secret. A former member cannot, because that secret depends on who has left.
 func (n *Node) isUnlistedMember(d ordering.DeviceKey, r *replica.Room) bool {
 	v := r.View()
-	return v.Guests[d] && !v.Former(d) && n.host.Connections.IsRecognized(d, r.ID)
+	isKnown := v.Former(d) || n.host.Connections.IsRecognized(d, r.ID)
+	return isKnown && v.Inside() && slices.Contains(v.Vouched, d)
 }
 
 func (n *Node) recognizer() recognition.Recognizer {

@@ -287,6 +287,37 @@ func TestReadmittedMemberConnectsWithOneThatMissedTheAppointmentOfTheAdmitter(t 
 	})
 }
 
+func TestMembersWhoHaveReturnedWithoutKnowingOfEachOtherExchangeMessages(t *testing.T) {
+	t.Parallel()
+	for _, departure := range []string{"Dan was removed", "Dan has left"} {
+		t.Run(departure, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan")
+				ana, bob, cid, dan := nodes[0], nodes[1], nodes[2], nodes[3]
+				ana.promote(bob)
+				if departure == "Dan was removed" {
+					ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Dan"))
+				} else {
+					dan.succeeds(dan.LeaveRoom(t.Context(), lobby))
+				}
+				time.Sleep(meetingTime)
+				cid.succeeds(cid.LeaveRoom(t.Context(), lobby))
+				time.Sleep(meetingTime)
+				switchOff(nodes...)
+				dan.returnThrough(bob)
+				cid.returnThrough(ana)
+
+				switchOn(cid, dan)
+				cid.host.Net.Meet(dan.Addrs()) // as on a local network
+				fromCid, fromDan := cid.tell("from Cid"), dan.tell("from Dan")
+				dan.untilRead("from Cid", func(m chat.Message) bool { return m.ID == fromCid && m.Text != "" })
+				cid.untilRead("from Dan", func(m chat.Message) bool { return m.ID == fromDan && m.Text != "" })
+			})
+		})
+	}
+}
+
 func TestReadmittedMemberLearnsThatItsFileHasArrivedInTheMeantime(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

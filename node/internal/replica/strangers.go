@@ -66,8 +66,10 @@ func (s *strangers) introduce() {
 	for d, p := range s.Host.Connections.Unaware(s.ID) {
 		_, isRemoved := g.Removal(d)
 		// A removed device takes its removal only from a member. It is not told of newcomers, unless its vote is needed.
-		mustBeTold := isRemoved && isInside && (g.EverWent(s.Host.Device) || s.state.core.HasSeat(d))
-		if (g.Keeps(d) || mustBeTold) && s.introduced[d] != p.Session {
+		mustBeTold := isRemoved && isInside && s.state.core.HasSeat(d)
+		// A former member may have returned too, or may take this device for a former member.
+		mayMissReturn := isInside && g.EverWent(d) && g.EverWent(s.Host.Device)
+		if (g.Keeps(d) || mustBeTold || mayMissReturn) && s.introduced[d] != p.Session {
 			s.introduced[d] = p.Session
 			to = append(to, d)
 		}

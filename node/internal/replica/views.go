@@ -95,6 +95,7 @@ func (vs *views) publish() {
 	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
 	v.Consented = vs.strangers.unlinked && !g.HoldsRef(vs.state.removal)
 	v.Guests = vs.guests(&v.Order)
+	v.Vouched = slices.Collect(maps.Keys(vs.strangers.Vouched))
 	sameMembers := old != nil && !vs.hasStaleMembers() && maps.Equal(v.Guests, old.Guests)
 	if sameMembers {
 		copyMembers(v, old)

@@ -75,6 +75,7 @@ type View struct {
 	Origin     ordering.Origin            // the origin under which this device writes
 	Order      core.Order
 	Guests     map[ordering.DeviceKey]bool // allowed even if not members: voters, learners, vouched devices
+	Vouched    []ordering.DeviceKey        // devices that have shown a credible Admit entry which the graph lacks
 	Held       []core.Held                 // how much of our own and linked devices' chains others hold
 	Delivered  ordering.Vector             // how much of those chains is known to be delivered, apart from Held
 	Readers    []Reader
