@@ -276,6 +276,24 @@ func TestReplicaWithOutdatedVotersWaitsForAllAbsentMembers(t *testing.T) {
 	}
 }
 
+func TestReplicaThatIsCatchingUpDoesNotBlameAFormerVoter(t *testing.T) {
+	v := oneOf(4, 0)
+	former := ordering.Origin{Device: ordering.DeviceKey{9}}
+	v.Members = append(v.Members, dag.Member{Device: former.Device, Former: true})
+	v.Online = []ordering.DeviceKey{{1}}
+	v.Order.Tentative = 1
+	v.Order.Behind = true
+	v.Order.Voters = []ordering.Origin{former}
+	v.Order.Lost = []ordering.Origin{former}
+	if absent := v.PossibleVoters(); absent != nil {
+		t.Errorf("with the longest final list: %v", absent)
+	}
+	v.Order.Replicas = []core.Replica{{FinalIndex: 5}}
+	if absent := v.PossibleVoters(); len(absent) != 2 {
+		t.Errorf("beside a longer final list: %v", absent)
+	}
+}
+
 func TestAdministratorWhoHasLeftOnAnotherDeviceIsNotNamed(t *testing.T) {
 	olga, bruno := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	v := &View{}
