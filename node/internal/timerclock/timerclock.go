@@ -152,9 +152,11 @@ func (c *Clock) Compare(peers []time.Duration) {
 	}
 	ahead := rivals[len(rivals)/2].Milliseconds()
 	lost := s.Corrected + ahead - s.Offset
+	isSmall := max(lost, -lost) <= tolerance.Milliseconds()
+	wasOff := s.WentBack && lost > 0 // even a few lost seconds would cut a timer short when the date is corrected
 	switch {
-	case max(lost, -lost) <= tolerance.Milliseconds(): // the peers say nothing new
-	case s.WentBack && !s.Pinned && lost > 0: // the peers show for how long the computer was off
+	case isSmall && !wasOff: // the peers say nothing new
+	case wasOff && !isSmall && !s.Pinned: // the peers show for how long the computer was off
 		s.Time += lost
 		s.Offset += lost
 	default:

@@ -56,6 +56,21 @@ func TestElapsedTimeAcrossRestartsToleratesWrongSystemDate(t *testing.T) {
 	}
 }
 
+func TestCorrectingASlowDateAfterAShortOutageDoesNotAdvanceTimers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		saved := New(time.Now, State{}).Read().State
+		time.Sleep(30 * time.Second)
+		offset := -3 * time.Hour
+		c := New(func() time.Time { return time.Now().Add(offset) }, saved)
+		started := c.StartTime()
+		c.Compare([]time.Duration{3 * time.Hour})
+		offset = 0
+		if passed := c.Read().Time - started; passed != 0 {
+			t.Errorf("%d ms have passed", passed)
+		}
+	})
+}
+
 func TestDeadlineIgnoresClockJumpUntilPeersConfirmIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var offset time.Duration
