@@ -158,7 +158,8 @@ func (k Kind) SetsValue() bool {
 // Author returns the sender's display name.
 func (m *Message) Author() string { return Called(m.Sender, m.Tag) }
 
-// Forgotten reports whether the text was erased by the retention limit RoomSettings.KeepDays.
+// Forgotten reports whether the text was erased by the retention limit RoomSettings.KeepDays, or by a deletion that has
+// not arrived.
 func (m *Message) Forgotten() bool {
 	if m.Unreadable || m.Deleted() || m.Hidden {
 		return false // the text is missing for another reason

@@ -687,7 +687,7 @@ const (
 	ExportFiles    = "The attached files are next to the export, in “{{.Folder}}”."
 	ExportMissing  = "Files that were not downloaded are left out: {{.Count}}."
 	Erase          = "Erase older messages"
-	Forgotten      = "This old message was erased from this computer."
+	Forgotten      = "This message was erased, and its text is not on this computer."
 
 	TooLong     = "This message is too long."
 	TooLongHint = "Split the message in two. The limit is {{.Size}}."

@@ -296,11 +296,18 @@ func (s *screen) isFinal() error {
 		return fmt.Errorf("the room waits: %+v", s.Waiting)
 	}
 	for _, line := range s.lines {
-		if line.State != chat.Final || !isLegible(&line) {
+		if line.State != chat.Final || !isLegible(&line) && !s.isErasedByRemovedAuthor(&line) {
 			return fmt.Errorf("this line waits: %s", describeLine(&line))
 		}
 	}
 	return nil
+}
+
+// isErasedByRemovedAuthor reports whether a line lacks its text because a removed person has deleted it. The members may
+// get the erased message, but they take no deletion that only its removed author has (H6).
+func (s *screen) isErasedByRemovedAuthor(line *chat.Message) bool {
+	m := s.world.message(line.ClientID)
+	return line.Forgotten() && m != nil && len(m.deletions) > 0 && s.model.removed[m.from.person]
 }
 
 func describeLines(lines []chat.Message) []string {
