@@ -161,9 +161,10 @@ func TestEncodedSpeechIsCompactAndDecodesLikeLibopus(t *testing.T) {
 }
 
 func TestOpusencFilesDecodeAndHaveTagsStripped(t *testing.T) {
+	const artist = "TheArtistInTheTag" // a short name can occur in the encoded audio by chance
 	for _, options := range []string{"--bitrate 12", "--bitrate 256 --framesize 60", "--framesize 2.5", "--bitrate 32 --framesize 40"} {
-		c := convert(t, tool(t, tone(t, "-r 44100 -b 16 -c 2"), "opusenc --quiet --artist Ana "+options+" - -"))
-		if bytes.Contains(c.Ogg(), []byte("Ana")) || c.Duration() != time.Second {
+		c := convert(t, tool(t, tone(t, "-r 44100 -b 16 -c 2"), "opusenc --quiet --artist "+artist+" "+options+" - -"))
+		if bytes.Contains(c.Ogg(), []byte(artist)) || c.Duration() != time.Second {
 			t.Errorf("%s: the tag remains, or the length is %v", options, c.Duration())
 		}
 		isTone(t, drain(t, c.from(0)))
