@@ -70,8 +70,8 @@ func (ds *Deliveries) Owes(r *replica.Room) bool {
 	})
 }
 
-// mustHandOver reports whether this device passes on another device's file before it stops taking part. It may have the
-// last copy of a file whose sender has left, and the only copy of a carried file that the other members will ever meet.
+// mustHandOver reports whether this device passes on another device's file before it stops taking part. If the sender
+// has left, this device may have the last copy. If this device carries the file, the other members may never meet its sender.
 func (ds *Deliveries) mustHandOver(v *roomview.View, f sentFile) bool {
 	sender := f.entry.Origin.Device
 	return v.HasLeft(sender) || v.Member[sender] && ds.store.Carried(f.id)

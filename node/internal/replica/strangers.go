@@ -69,7 +69,8 @@ func (s *strangers) introduce() {
 		mustBeTold := isRemoved && isInside && s.state.core.HasSeat(d)
 		// A former member may have returned too, or may take this device for a former member.
 		mayMissReturn := isInside && g.EverWent(d) && g.EverWent(s.Host.Device)
-		if (g.Keeps(d) || mustBeTold || mayMissReturn) && s.introduced[d] != p.Session {
+		needsIntroduction := g.Keeps(d) || mustBeTold || mayMissReturn
+		if needsIntroduction && s.introduced[d] != p.Session {
 			s.introduced[d] = p.Session
 			to = append(to, d)
 		}
