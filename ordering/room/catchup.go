@@ -96,7 +96,8 @@ func (f *finality) replicasToFeed() (list []ordering.Origin) {
 func (f *finality) feeds(v ordering.Origin, k *replicaInfo, lacksMajority bool) bool {
 	s := k.status
 	isBehind := s != nil && s.Commit > 0 && s.Commit < f.status.Commit
-	if !isBehind || v == f.cfg.Self || !f.isReplica(v.Device) {
+	isLive := f.peers.live[v.Device] == v // the status of an earlier instance stays behind for ever
+	if !isBehind || !isLive || v == f.cfg.Self || !f.isReplica(v.Device) {
 		return false
 	}
 	if lacksMajority && f.peers.reachable(v) {

@@ -47,6 +47,13 @@ var patches = []struct {
 		scene: "55_different_epochs",
 	},
 	{
+		bug:   "P5: an earlier instance of a device is sent records",
+		file:  "room/catchup.go",
+		right: "isLive := f.peers.live[v.Device] == v",
+		wrong: "isLive := true",
+		scene: "p05_earlier_instance",
+	},
+	{
 		bug:   "P15: a replica that stops ignores a renewal until it has lost its seat",
 		file:  "room/carry.go",
 		right: "|| as.signedToStop",
