@@ -519,7 +519,7 @@ func TestInviteThatWasMadeUnawareOfARemovalIsNotReused(t *testing.T) {
 	})
 }
 
-func TestLastWordsAndLeaveThatOnlyARemovedMemberHasReachTheOthers(t *testing.T) {
+func TestLastWordsFilesAndLeaveThatOnlyARemovedMemberHasReachTheOthers(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob := anaWithBob(t)
@@ -534,6 +534,7 @@ func TestLastWordsAndLeaveThatOnlyARemovedMemberHasReachTheOthers(t *testing.T) 
 		switchOn(bob, cid)
 		bob.untilShown(cid.say("are you going?").ID)
 		id := cid.untilShown(bob.say("goodbye").ID).ID
+		small, large := bob.sends("note.txt", []byte("a note"), "").ID, bob.sendsVideo()
 		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
 		time.Sleep(meetingTime)
 		bob.stop()
@@ -542,6 +543,8 @@ func TestLastWordsAndLeaveThatOnlyARemovedMemberHasReachTheOthers(t *testing.T) 
 		ana.untilShown(id)
 		time.Sleep(time.Minute)
 		ana.wantMembers(1)
+		ana.wantFile(small, chat.FileHere)
+		ana.wantFile(large, chat.FileHere)
 		if slices.ContainsFunc(ana.history(), func(m chat.Message) bool { return m.Text == "nobody has seen this" }) {
 			t.Error("Ana has taken a message that no member has seen")
 		}

@@ -122,7 +122,7 @@ func (k *carrier) pass(ctx context.Context) (unfinished bool, err error) {
 // missing returns the files to carry that are not complete here, the newest first. A partial file is listed even if
 // its message is no longer recent, or has disappeared here.
 func (k *carrier) missing(ctx context.Context) ([]attachment, error) {
-	isAlone := func(r *replica.Room) bool { return len(r.View().FileSources()) == 0 }
+	isAlone := func(r *replica.Room) bool { return !r.View().HasFileSources() }
 	list, err := k.recentLarge(ctx, slices.DeleteFunc(slices.Clone(k.rooms.All()), isAlone))
 	if err != nil {
 		return nil, err
@@ -199,7 +199,7 @@ func (c *Cache) findHolder(
 	f attachment,
 	silent map[ordering.DeviceKey]bool,
 ) (_ ordering.DeviceKey, found bool) {
-	for _, d := range f.room.View().FileSources() {
+	for _, d := range f.room.View().FileSources(f.message.Origin.Device) {
 		if silent[d] {
 			continue
 		}
@@ -283,7 +283,7 @@ func (c *Cache) transfer(ctx context.Context, x *Fetch, f attachment, holder ord
 			shared: new(flow),
 			yields: func() bool { return c.flow.active() || !c.mayCarry(f) },
 		}
-		whole, err := p.run(ctx, f.size, sourcesIn(f.room.View(), holder, true))
+		whole, err := p.run(ctx, f.size, sourcesIn(f.room.View(), f.message.Origin.Device, holder, true))
 		if whole || err != nil {
 			return whole, err
 		}

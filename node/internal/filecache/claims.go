@@ -19,7 +19,7 @@ type claim struct {
 
 func (cl claim) open() bool { return !cl.failed }
 
-func (cl claim) hasPeers() bool { return len(cl.room.View().FileSources()) > 0 }
+func (cl claim) hasPeers() bool { return len(cl.room.View().FileSources(cl.author)) > 0 }
 
 // add records a claim, replacing any earlier one by the same author in the same room. The caller must hold
 // Cache.mu.

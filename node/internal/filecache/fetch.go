@@ -260,7 +260,8 @@ func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err e
 		yields: func() bool { return time.Now().After(until) },
 	}
 	isRetry := x.part != nil
-	whole, err = p.run(ctx, int64(min(cl.size, files.MaxSize+1)), sourcesIn(cl.room.View(), cl.author, isRetry))
+	sources := sourcesIn(cl.room.View(), cl.author, cl.author, isRetry)
+	whole, err = p.run(ctx, int64(min(cl.size, files.MaxSize+1)), sources)
 	if whole && time.Since(x.began) >= slowDownload {
 		c.slowDownloads.note(x.id)
 	}

@@ -96,11 +96,12 @@ func (p *pull) fromAll(ctx context.Context, sources []ordering.DeviceKey) {
 	_ = all.Wait() // failed members are retried in the next attempt
 }
 
-// sourcesIn returns the members to request a file from: its author, then all connected members in random
-// order. For a retry, it omits an author who is offline, and appends a few members of a large room that are
+// sourcesIn returns the devices to request a file of author from: the likely holder, then all connected sources in random
+// order. For a retry, it omits a holder that is offline, and appends a few members of a large room that are
 // online but not connected to this node.
-func sourcesIn(v *roomview.View, author ordering.DeviceKey, isRetry bool) []ordering.DeviceKey {
-	list := v.FileSources()
+func sourcesIn(v *roomview.View, author, holder ordering.DeviceKey, isRetry bool) []ordering.DeviceKey {
+	list := v.FileSources(author)
+	isReachable := v.IsOnline(holder) || slices.Contains(list, holder)
 	connected := len(list)
 	rand.Shuffle(len(list), func(i, k int) { list[i], list[k] = list[k], list[i] })
 	for d := range v.Heard { // map order varies the selection
@@ -108,12 +109,11 @@ func sourcesIn(v *roomview.View, author ordering.DeviceKey, isRetry bool) []orde
 			list = append(list, d)
 		}
 	}
-	list = slices.DeleteFunc(list, func(d ordering.DeviceKey) bool { return d == author || d == v.Origin.Device })
-	isReachable := v.IsOnline(author) || slices.Contains(v.Leavers, author)
-	if author == v.Origin.Device || isRetry && !isReachable {
+	list = slices.DeleteFunc(list, func(d ordering.DeviceKey) bool { return d == holder || d == v.Origin.Device })
+	if holder == v.Origin.Device || isRetry && !isReachable {
 		return list
 	}
-	return slices.Insert(list, 0, author)
+	return slices.Insert(list, 0, holder)
 }
 
 // from requests every missing piece from member d, once each. The batches start small and double, because d

@@ -12,7 +12,7 @@ import (
 // IsWithinReach reports whether a file is here, or has been on offer to this node. It is false while a download is
 // pending. If no peer is known to have the file, it asks the connected ones, and [Cache.Arrivals] counts a positive answer.
 func (c *Cache) IsWithinReach(ctx context.Context, r *replica.Room, author ordering.DeviceKey, f *ordering.File) bool {
-	id, connected := files.ID(f.ID), r.View().FileSources()
+	id, connected := files.ID(f.ID), r.View().FileSources(author)
 	switch {
 	case c.Store.Has(id):
 		return true

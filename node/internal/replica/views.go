@@ -160,45 +160,53 @@ func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
 		v.Heard = old.Heard
 		v.Seen = old.Seen
 		v.Leavers = old.Leavers
+		v.RemovedPeers = old.RemovedPeers
 		return
 	}
 	vs.shownLinks, vs.shownPeers = version, peers
 	v.Connected = slices.DeleteFunc(slices.Clone(peers), vs.Host.Connections.Silent)
 	v.Heard = v.OnlineViaPeers(&vs.Host.Connections)
 	v.Seen = vs.separation.Seen()
-	v.Leavers = vs.connectedLeavers(v)
+	v.Leavers, v.RemovedPeers = vs.connectedFormerMembers(v)
 	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool {
 		return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d)
 	})
 }
 
-// connectedLeavers returns the devices that have left the room, and still share it with this node.
-func (vs *views) connectedLeavers(v *roomview.View) (leavers []ordering.DeviceKey) {
+// connectedFormerMembers returns the devices that have left the room or were removed, and still share it with this node.
+func (vs *views) connectedFormerMembers(v *roomview.View) (leavers, removed []ordering.DeviceKey) {
 	var sharing map[ordering.DeviceKey]host.Peer
 	for _, m := range v.Members {
-		if !m.Former || m.Removed || v.Bars(m.Device) {
+		if !m.Former || v.Bars(m.Device) {
 			continue
 		}
 		if sharing == nil {
 			sharing = vs.Host.Connections.Sharing(vs.ID)
 		}
-		if peer, shares := sharing[m.Device]; shares && !peer.Vital.Suspected {
+		peer, shares := sharing[m.Device]
+		switch {
+		case !shares || peer.Vital.Suspected:
+		case m.Removed:
+			removed = append(removed, m.Device)
+		default:
 			leavers = append(leavers, m.Device)
 		}
 	}
-	return leavers
+	return leavers, removed
 }
 
 // reachesOtherPeers reports whether the peers that can be asked for the room's files differ between old and v.
 func reachesOtherPeers(old, v *roomview.View) bool {
-	sameSources := slices.Equal(v.Connected, old.Connected) && slices.Equal(v.Leavers, old.Leavers)
+	sameFormerMembers := slices.Equal(v.Leavers, old.Leavers) && slices.Equal(v.RemovedPeers, old.RemovedPeers)
+	sameSources := slices.Equal(v.Connected, old.Connected) && sameFormerMembers
 	isNewMember := func(d ordering.DeviceKey) bool { return v.Member[d] && !old.Member[d] } // it was introduced first
 	if slices.ContainsFunc(v.Connected, isNewMember) {
 		return true
 	}
 	hasNewcomer := len(v.Member) > len(old.Member) // a file may now be worth carrying
 	hearsMore := len(v.Heard) > len(old.Heard)
-	return !sameSources || hasNewcomer || hearsMore || v.Inside() != old.Inside()
+	mayAskRemoved := len(v.RemovedPeers) > 0 && len(v.Member) < len(old.Member) // an author may have left
+	return !sameSources || hasNewcomer || hearsMore || mayAskRemoved || v.Inside() != old.Inside()
 }
 
 // peersChanged notifies the rest of the node that other peers are reachable.

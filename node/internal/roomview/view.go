@@ -106,6 +106,9 @@ type View struct {
 	// Renames lists the changes of the room's name that compete, in no particular order.
 	Renames []ordering.EntryID
 
+	// RemovedPeers are the connected devices that were removed, and still share the room.
+	RemovedPeers []ordering.DeviceKey
+
 	// Requesters are the devices that have asked to join, and may be waiting for the answer.
 	Requesters []ordering.DeviceKey
 	// RequestKept says that a member or a mailbox has stored this device's request to join.
@@ -154,8 +157,17 @@ func (v *View) Former(d ordering.DeviceKey) bool {
 // HasLeft reports whether d is a former member that was not removed.
 func (v *View) HasLeft(d ordering.DeviceKey) bool { return v.Former(d) && !v.Expelled(d) }
 
-// FileSources returns the connected devices that can be asked for the room's files.
-func (v *View) FileSources() []ordering.DeviceKey { return slices.Concat(v.Connected, v.Leavers) }
+// FileSources returns the connected devices that can be asked for a file of author. A removed device is asked only if the author
+// has left, and may have given it the last copy. Other requests would tell the removed device what has been sent since.
+func (v *View) FileSources(author ordering.DeviceKey) []ordering.DeviceKey {
+	if v.HasLeft(author) {
+		return slices.Concat(v.Connected, v.Leavers, v.RemovedPeers)
+	}
+	return slices.Concat(v.Connected, v.Leavers)
+}
+
+// HasFileSources reports whether FileSources may return a device for some author.
+func (v *View) HasFileSources() bool { return len(v.Connected)+len(v.Leavers)+len(v.RemovedPeers) > 0 }
 
 // LastSeen returns when an offline member is last known to have been on, or zero. An entry that came through other
 // members may be newer than the last connection.
