@@ -348,7 +348,7 @@ func (n handler) ServeFetch(
 }
 
 // isUnlistedMember reports whether d has shown a credible admission that the room does not have yet. An unknown device must
-// also have proved to know the group secret. A former member cannot, because that secret depends on who has left.
+// also have proved to hold a room key.
 func (n *Node) isUnlistedMember(d ordering.DeviceKey, r *replica.Room) bool {
 	v := r.View()
 	isKnown := v.Former(d) || n.host.Connections.IsRecognized(d, r.ID)

@@ -37,6 +37,57 @@ func TestNewcomersWhoDoNotKnowOfEachOtherExchangeMessages(t *testing.T) {
 	})
 }
 
+// unacquaintedAfterRemoval is like unacquainted, but only Dee knows that Eve was removed.
+func unacquaintedAfterRemoval(t *testing.T) (cai, dee, eve *rig) {
+	nodes := allOff(t, "Ana", "Ben", "Eve")
+	ana, ben, eve := nodes[0], nodes[1], nodes[2]
+	admit := func(member *rig, name string) *rig {
+		newcomer := start(t, loopback(t, name))
+		newcomer.join(member.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		newcomer.stop()
+		return newcomer
+	}
+	ana.workAlone(func() {
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Eve"))
+		dee = admit(ana, "dee")
+	})
+	ben.workAlone(func() { cai = admit(ben, "cai") })
+	return cai, dee, eve
+}
+
+func TestNewcomersRecognizeEachOtherIfOnlyOneKnowsOfARemoval(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		cai, dee, _ := unacquaintedAfterRemoval(t)
+		switchOn(cai, dee)
+		fromCai, fromDee := cai.say("from Cai"), dee.say("from Dee")
+		dee.untilRead("from Cai", func(m chat.Message) bool { return m.ID == fromCai.ID })
+		cai.untilRead("from Dee", func(m chat.Message) bool { return m.ID == fromDee.ID })
+		cai.wantMembers(4)
+	})
+}
+
+func TestNewcomerDoesNotRevealItselfToAHolderOfAnOldKey(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		_, dee, eve := unacquaintedAfterRemoval(t)
+		switchOn(eve)
+		guest := start(t, loopback(t, "guest")) // Eve does not know of her removal, and gives it the old key
+		guest.join(eve.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		switchOff(eve, guest)
+		switchOn(dee, guest)
+		time.Sleep(time.Minute)
+		if shown := guest.host.Connections.CountShown(dee.device()) - 1; shown > 0 {
+			t.Errorf("Dee has shown %d entries to the guest", shown)
+		}
+		if guest.inner().View().Eligible(dee.device()) || dee.host.Connections.IsRecognized(guest.device(), dee.inner().ID) {
+			t.Error("Dee and the guest have recognized each other")
+		}
+	})
+}
+
 func TestOutsiderWithWrongProofsIsNotRecognized(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -45,7 +96,7 @@ func TestOutsiderWithWrongProofsIsNotRecognized(t *testing.T) {
 		outsider.create(lobby)
 		outsider.host.Net.Meet(cai.host.Net.Addrs())
 		time.Sleep(10 * time.Second)
-		for _, size := range []int{0, 5, 16, 1024, 100_000} {
+		for _, size := range []int{0, 5, 16, 1024, 100_000, 200_000} {
 			request := wire.MailRequest{Call: recognition.Call, Data: bytes.Repeat([]byte{0}, size)}
 			must(outsider.host.Net.Mail(t.Context(), cai.device(), request))(t)
 		}

@@ -20,7 +20,7 @@ type Peer struct {
 	Vital   core.PeerHealth
 	shown   int // number of Admit entries presented as proof of membership
 
-	recognized []ordering.RoomID // rooms whose group secret the peer has proved to know
+	recognized []ordering.RoomID // rooms of which the peer has proved to hold a key
 
 	Grace *time.Timer // set during the first chat.BriefSilence of being suspected
 }
@@ -167,7 +167,7 @@ func (c *Connections) CountShown(d ordering.DeviceKey) int {
 	return p.shown
 }
 
-// Recognize records that a connected peer has proved to know a room's group secret. That holds for its current session.
+// Recognize records that a connected peer has proved to hold one of a room's keys. That holds for its current session.
 func (c *Connections) Recognize(d ordering.DeviceKey, room ordering.RoomID) {
 	c.Change(d, func(p *Peer) {
 		if !slices.Contains(p.recognized, room) {

@@ -76,15 +76,24 @@ func (s *strangers) pushRemoval(removal ordering.Ref, to ordering.DeviceKey) {
 // pushEntry pushes the single-entry run identified by at to the given devices. If the run cannot be read from
 // disk, the next connection retries.
 func (s *strangers) pushEntry(at ordering.Ref, to ...ordering.DeviceKey) {
+	if run, found := s.readEntry(at); found {
+		s.pushRun(run, to...)
+	}
+}
+
+func (s *strangers) pushRun(run ordering.Run, to ...ordering.DeviceKey) {
+	for _, d := range to {
+		s.Host.Net.Send(d, s.ID, &ordering.Push{Run: run})
+	}
+}
+
+// readEntry reads the run that starts with the entry at from disk.
+func (s *strangers) readEntry(at ordering.Ref) (_ ordering.Run, found bool) {
 	wants := []ordering.Want{{Origin: at.Origin, After: at.Seq - 1}}
 	for run, err := range s.Host.Store.Runs(s.state.ctx, s.ID, wants, 1) {
-		if err != nil || run.First().Ref() != at {
-			return
-		}
-		for _, d := range to {
-			s.Host.Net.Send(d, s.ID, &ordering.Push{Run: run})
-		}
+		return run, err == nil && run.First().Ref() == at
 	}
+	return ordering.Run{}, false
 }
 
 // noteAppointment remembers the verified run v if it is an administrator's appointment that the graph lacks.

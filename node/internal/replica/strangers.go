@@ -20,7 +20,7 @@ import (
 // author a member, A provisionally accepts messages from the admitted device. A reports its own progress but
 // serves no entries. It then fetches the missing entries, which the graph validates as usual.
 //
-// If B lacks A's Admit too, package recognition starts the introductions, and lets each serve entries to the other.
+// If B lacks A's Admit too, package recognition starts the introductions, and lets one serve entries to the other.
 
 // Limits of introductions.
 const (
@@ -80,9 +80,16 @@ func (s *strangers) introduce() {
 	}
 }
 
-// pushAdmissions sends the chain of Admit entries that led to this device's admission. Only an administrator can readmit
-// a removed device, so a device that has returned first sends the entries that made its admitter an administrator.
+// pushAdmissions sends this device's introduction.
 func (s *strangers) pushAdmissions(to ...ordering.DeviceKey) {
+	for _, run := range s.introduction() {
+		s.pushRun(run, to...)
+	}
+}
+
+// introduction returns the chain of Admit entries that led to this device's admission. Only an administrator can readmit
+// a removed device, so for a device that has returned, the entries that made its admitter an administrator come first.
+func (s *strangers) introduction() (runs []ordering.Run) {
 	g, self := s.state.core.Graph(), s.state.self.Device
 	chain := g.LastAdmissions(self, maxIntroduction)
 	if len(chain) > 0 && g.EverWent(self) {
@@ -95,14 +102,11 @@ func (s *strangers) pushAdmissions(to ...ordering.DeviceKey) {
 		chain = append(chain, newest)
 	}
 	for _, at := range chain {
-		s.pushEntry(at, to...)
+		if run, found := s.readEntry(at); found {
+			runs = append(runs, run)
+		}
 	}
-}
-
-// IntroduceTo sends this device's introduction to a device that the room does not list, but that has proved to know the
-// group secret.
-func (r *Room) IntroduceTo(ctx context.Context, d ordering.DeviceKey) error {
-	return r.calls.post(ctx, func() { r.strangers.pushAdmissions(d) })
+	return runs
 }
 
 // Reintroduce resends this device's introduction to a mailbox. A mailbox that has just started storing the
@@ -117,13 +121,7 @@ func (r *Room) Reintroduce(ctx context.Context, mailbox ordering.DeviceKey) erro
 // handleIntroduction handles an entry that an unknown peer pushed to prove that it is a member or mailbox. It reports
 // whether the entry was examined, whether or not it was valid.
 func (r *Room) handleIntroduction(d ordering.DeviceKey, run ordering.Run) bool {
-	device, includes := run.First().Includes()
-	decision, _ := entrytext.DecisionIn(run.First())
-	appoints := decision.Deed == ordering.Appoint
-	if len(run.Entries) != 1 || !includes && !appoints || run.First().Room != r.ID {
-		return false
-	}
-	if r.Host.Connections.CountShown(d) > MaxShown {
+	if !r.mayBeIntroduction(run) || r.Host.Connections.CountShown(d) > MaxShown {
 		return false
 	}
 	v, err := r.transfers.verify(run)
@@ -132,23 +130,34 @@ func (r *Room) handleIntroduction(d ordering.DeviceKey, run ordering.Run) bool {
 		return true
 	}
 	return r.calls.post(r.Host.Ctx, func() {
-		if appoints {
+		device, admits := run.First().Includes()
+		switch {
+		case !admits:
 			r.strangers.noteAppointment(v)
-			return
-		}
-		admission := voucher{by: v.Run().Origin().Device, at: v.Run().First().Ref()}
-		if r.strangers.vouch(device, admission) {
+		case r.strangers.vouch(device, voucherOf(v)):
 			r.views.publish()
-		} else {
-			r.strangers.reject(d, device, admission)
+		default:
+			r.strangers.reject(d, device, voucherOf(v))
 		}
 	}) == nil
+}
+
+// mayBeIntroduction reports whether an unverified run is a single entry of this room that admits or appoints a device.
+func (r *Room) mayBeIntroduction(run ordering.Run) bool {
+	_, admits := run.First().Includes()
+	decision, _ := entrytext.DecisionIn(run.First())
+	appoints := decision.Deed == ordering.Appoint
+	return len(run.Entries) == 1 && run.First().Room == r.ID && (admits || appoints)
 }
 
 // voucher identifies the entry that admitted or appointed a device, and the entry's author.
 type voucher struct {
 	by ordering.DeviceKey
 	at ordering.Ref
+}
+
+func voucherOf(v ordering.Verified) voucher {
+	return voucher{by: v.Run().Origin().Device, at: v.Run().First().Ref()}
 }
 
 // vouch provisionally accepts device on the evidence of v, and reports whether it did.
