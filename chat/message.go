@@ -288,7 +288,7 @@ type Info struct {
 	Author  Member    // the device that wrote it
 	Parents []Parent  // the newest messages the author had when writing, at most 20
 	Arrived time.Time // when this node stored it; zero if that is not known
-	Holders []string  // members known to have it, by Member.Title; a recipient with several devices is listed once
+	Holders []string  // members known to have it, or its deletion, by Member.Title; each recipient is listed once
 	Missing []string  // the other members; for a disappearing message, also the phone users who have not read it
 	Readers []Person  // people who are known to have read it
 	Earlier []Version // versions before edits, oldest first

@@ -371,6 +371,24 @@ func TestInfoDoesNotCountAMemberWhoHasOnlyTheTextBeforeAnEdit(t *testing.T) {
 	})
 }
 
+func TestInfoOfADeletedMessageSaysWhoLacksTheDeletion(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		id := ana.tell("the wrong group")
+		time.Sleep(meetingTime)
+		bob.stop()
+		must(ana.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindDeleted, ReplyTo: id}))(t)
+		time.Sleep(meetingTime)
+		for _, r := range []*rig{ana, cid} {
+			if missing := must(r.Info(t.Context(), lobby, id))(t).Missing; !slices.Equal(missing, []string{"Bob"}) {
+				t.Errorf("%s: the deletion is missing at %v", r.NodeID(), missing)
+			}
+		}
+	})
+}
+
 func TestInfoRemembersWhoHasAMessageAndItsEditAfterARestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

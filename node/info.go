@@ -98,9 +98,14 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 }
 
 // addHolders fills in who has the message in row. Once an edit of the user's message has reached somebody, only those who
-// have the edit count as holders and readers.
+// have the edit count as holders and readers. Of a deleted message, only those who have the deletion count as holders.
 func (n *Node) addHolders(ctx context.Context, r *replica.Room, row *storage.Row, info *chat.Info) error {
 	v := r.View()
+	if deletion := n.history.Deletion(ctx, r, row); deletion != nil && info.Message.Deleted() {
+		holdsDeletion, err := r.HoldersOf(ctx, deletion.ID)
+		info.Holders, info.Missing = holdersByPerson(v, deletion.ID.Origin.Device, holdsDeletion)
+		return err
+	}
 	holds, err := r.HoldersOf(ctx, row.ID)
 	if err != nil {
 		return err

@@ -19,6 +19,9 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 	if !info.Signed {
 		return lang.Tr(phrase.InfoImported)
 	}
+	if info.Message.Deleted() {
+		return deletionText(lang, info.Missing)
+	}
 	words := lang.Tr(phrase.InfoDelivered)
 	followsEdit := info.Message.Mine && info.Message.Edited && !info.Message.EditUndelivered
 	if n := len(info.Missing); n > 0 {
@@ -49,6 +52,14 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 		words += " " + lang.Tr(phrase.TentativeAbout)
 	}
 	return words
+}
+
+// deletionText describes which members are not known to have the deletion of a message.
+func deletionText(lang locale.Language, missing []string) string {
+	if len(missing) == 0 {
+		return lang.Tr(phrase.InfoDeleted)
+	}
+	return lang.Plural(phrase.PluralInfoStillSees, len(missing), locale.Args{"Names": lang.Names(missing)})
 }
 
 // InfoFacts returns the facts for the message info dialog. plain covers delivery and author. details, for

@@ -57,6 +57,17 @@ func TestInfoTextSaysWhetherItIsAboutTheEdit(t *testing.T) {
 	}
 }
 
+func TestInfoTextOfADeletedMessageIsAboutTheDeletion(t *testing.T) {
+	info := chat.Info{Message: chat.Message{State: chat.Final, DeletedBy: chat.Person{Name: "n1"}}, Signed: true}
+	if got := InfoText(locale.English, &info); got != phrase.InfoDeleted {
+		t.Errorf("if everybody has it: %q", got)
+	}
+	info.Missing = []string{"n4"}
+	if got, want := InfoText(locale.English, &info), "The deletion may not have reached n4 yet."; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
 func TestInfoFactsListMessageMetadata(t *testing.T) {
 	info := fakenode.SampleInfo()
 	info.Message = fakenode.Message(7, "Bob")

@@ -50,11 +50,16 @@ func (h *History) isChangeUndelivered(ctx context.Context, r *replica.Room, of *
 	if !v.HasAudience() || slices.ContainsFunc(v.Phones.List, isServedHere) {
 		return false
 	}
-	change := h.newestChange(ctx, r, of, ordering.LineDeleted)
+	change := h.Deletion(ctx, r, of)
 	if change == nil {
 		change = h.NewestEdit(ctx, r, of)
 	}
 	return change != nil && !h.isDelivered(ctx, r, change)
+}
+
+// Deletion returns the last deletion of a message, or nil.
+func (h *History) Deletion(ctx context.Context, r *replica.Room, of *storage.Row) *storage.Row {
+	return h.newestChange(ctx, r, of, ordering.LineDeleted)
 }
 
 // NewestEdit returns the last edit of a message, or nil.
