@@ -293,6 +293,20 @@ func TestBlockingAndUnblockingAnAbsentPerson(t *testing.T) {
 	})
 }
 
+func TestRequestArrivesWithinMinutesOfTheUnblocking(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		bob.succeeds(bob.SetBlocked(t.Context(), "", "Ana", true))
+		id, _ := ana.writeTo("Bob", "oi")
+		time.Sleep(40 * time.Minute)
+		bob.succeeds(bob.SetBlocked(t.Context(), "", "Ana", false))
+		time.Sleep(5 * time.Minute)
+		bob.wantDirect(id, chat.WaitRequest, "oi")
+	})
+}
+
 func TestLinkedDeviceCollapsesADirectMessageThatItTookBeforeItLearnedOfTheBlock(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

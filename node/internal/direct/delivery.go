@@ -33,8 +33,8 @@ const (
 	spareRooms          = 32 // part of registry.MaxRooms that requests may not use
 	refusalLasts        = 7 * host.Day
 
-	minRetryDelay = time.Second // initial retry delay for a request; doubles on each retry
-	maxRetryDelay = time.Hour
+	minRetryDelay = time.Second     // initial retry delay for a request; doubles on each retry
+	maxRetryDelay = 5 * time.Minute // how long a request can wait after its recipient has unblocked the sender
 )
 
 // delivery identifies a conversation request being sent over one connection to a device.
