@@ -221,3 +221,23 @@ func (m *membership) racedWithRemoval(admit int, counts raceFilter) bool {
 	}
 	return false
 }
+
+// UnlinkedAdmits returns the Admit entries that a removed device wrote without its remover's knowledge, and that are not in the
+// causal past of the last entry of the chain own.
+func (g *Graph) UnlinkedAdmits(own ordering.Origin) (list []ordering.Ref) {
+	m := &g.members
+	var linked *facts
+	if chain := g.chains[own]; len(chain) > 0 {
+		linked = chain[len(chain)-1].past
+	}
+	for i, admit := range m.where(m.all, func(f *fact) bool { return f.kind == ordering.KindAdmit }) {
+		if linked != nil && linked.has(i) {
+			continue
+		}
+		removals, isRemoved := m.removals(m.all, admit.author)
+		if isRemoved && !m.list[removals[len(removals)-1]].past.has(i) {
+			list = append(list, admit.ref())
+		}
+	}
+	return list
+}

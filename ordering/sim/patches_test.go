@@ -47,6 +47,13 @@ var patches = []struct {
 		scene: "55_different_epochs",
 	},
 	{
+		bug:   "H6: a link by the guest of a removed device suffices",
+		file:  "room/removed.go",
+		right: ", f.graph.UnlinkedAdmits(f.cfg.Self))",
+		wrong: ")",
+		scene: "h06_guest_without_majority",
+	},
+	{
 		bug:   "P5: an earlier instance of a device is sent records",
 		file:  "room/catchup.go",
 		right: "isLive := f.peers.live[v.Device] == v",
