@@ -364,6 +364,8 @@ func (n *Node) serveCall(ctx context.Context, d ordering.DeviceKey, req wire.Mai
 	switch req.Call {
 	case recognition.Call:
 		return n.recognizer().Serve(ctx, d, req)
+	case replica.InviteCall:
+		return n.recognizer().ServeInvite(ctx, d, req)
 	case devices.DeliveryCall:
 		return n.devices.ServeDelivery(ctx, d, req)
 	case filecache.ArrivedCall:

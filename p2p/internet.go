@@ -33,6 +33,7 @@ const (
 	AsHost   = rendezvous.Host
 	AsGuest  = rendezvous.Guest
 	InGroup  = rendezvous.Group
+	AsReader = rendezvous.Reader
 )
 
 // InternetState is the state of the search for peers through the public DHT.

@@ -36,7 +36,7 @@ type Link struct {
 
 	Internet bool             // the issuer was using the public DHT
 	DHTNodes []netip.AddrPort // with Internet, at most MaxDHTNodes nodes through which to enter the DHT
-	Ticket   string           // with Internet, random bytes that locate the Peers after the first; may be empty
+	Ticket   string           // with Internet, random bytes that locate the other members; may be empty
 }
 
 // Peer is a member and where it listens.

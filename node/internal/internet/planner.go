@@ -116,7 +116,7 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 			group.Paused = group.Paused || !p.Host.Mailbox
 			rest = append(rest, group)
 		}
-		ofRoom := slices.Concat(hosted.Own, memberChannels(v), requesterChannels(v), hosted.Foreign)
+		ofRoom := slices.Concat(hosted.Own, memberChannels(v), requesterChannels(v), hosted.Foreign, hosted.Shared)
 		split := min(len(ofRoom), firstPerRoom)
 		first = append(first, ofRoom[:split]...)
 		rest = append(rest, ofRoom[split:]...)

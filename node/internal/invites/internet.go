@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"slices"
 
+	"tertulia/chat"
 	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
 	"tertulia/p2p"
@@ -20,16 +21,15 @@ func (r Manager) addInternet(l *invite.Link) {
 		return
 	}
 	l.DHTNodes = r.Host.Net.DHTNodes(invite.MaxDHTNodes)
-	if len(l.Peers) > 1 {
-		secret, _ := r.GroupSecret(r.Host.Ctx) // without a ticket, the link still leads to this node
-		l.Ticket = secret.Ticket(l.PublicKey())
-	}
+	secret, _ := r.GroupSecret(r.Host.Ctx) // without a ticket, the link still leads to this node
+	l.Ticket = secret.Ticket(l.PublicKey())
 }
 
 // Hosted has the channels in which a node waits for the holders of a room's valid invites, newest first.
 type Hosted struct {
 	Own     []p2p.Channel
 	Foreign []p2p.Channel // for invites of other members, whose links may name this node
+	Shared  []p2p.Channel // for the same invites, in case their links do not name this node
 	// Incomplete means that an own invite's secret is missing, and may arrive without a new entry.
 	Incomplete bool
 }
@@ -40,6 +40,8 @@ func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (h
 	if err != nil {
 		return Hosted{}, err
 	}
+	// If newcomers need an approval, a link must not reveal the addresses of more members than it names.
+	mayBeFound := !r.Host.Mailbox && !slices.Contains(r.View().Rules, chat.RuleAsk)
 	for _, i := range slices.Backward(standing) {
 		secret, known := secrets[i.Key]
 		channel := p2p.Channel{Role: p2p.AsHost, Secret: secret, Room: r.ID, ExpiresMS: i.ExpiresMS}
@@ -51,12 +53,16 @@ func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (h
 		case group.IsKnown() && len(hosted.Foreign) < maxForeignInvites:
 			channel.Secret = sha256.Sum256([]byte(group.Ticket(i.Key)))
 			hosted.Foreign = append(hosted.Foreign, channel)
+			if mayBeFound {
+				shared := p2p.Channel{Role: p2p.InGroup, Secret: channel.Secret, ExpiresMS: i.ExpiresMS}
+				hosted.Shared = append(hosted.Shared, shared)
+			}
 		}
 	}
 	return hosted, nil
 }
 
-// GuestChannels returns the channels in which the holder of a link looks for the members that the link names.
+// GuestChannels returns the channels in which the holder of a link looks for members.
 func GuestChannels(l invite.Link) (channels []p2p.Channel) {
 	for i, peer := range l.Peers {
 		channel := p2p.Channel{Role: p2p.AsGuest, Device: peer.Device, Secret: l.Secret}
@@ -67,6 +73,9 @@ func GuestChannels(l invite.Link) (channels []p2p.Channel) {
 			channel.Secret = sha256.Sum256([]byte(l.Ticket))
 		}
 		channels = append(channels, channel)
+	}
+	if l.Ticket != "" {
+		channels = append(channels, p2p.Channel{Role: p2p.AsReader, Secret: sha256.Sum256([]byte(l.Ticket))})
 	}
 	return channels
 }

@@ -4,6 +4,8 @@
 // That happens when two members each admit a newcomer while the other is away, and the newcomers meet. Each device sends
 // its introduction for each of its groups, encrypted so that it means nothing to an outsider. A device that can decrypt an
 // introduction, and accepts it, serves entries to the sender and introduces itself in return.
+//
+// The package also lets the holder of an invite discover a member that the link does not name.
 package recognition
 
 import (

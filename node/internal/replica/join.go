@@ -122,7 +122,7 @@ func (r *shared) asking() bool {
 	return r.meta.State == string(chat.Joining) && r.meta.Via == (ordering.DeviceKey{})
 }
 
-// AskToJoin sends join requests, with backoff, to the members named in the invite until one admits or refuses
+// AskToJoin sends join requests, with backoff, to the members that it can find until one admits or refuses
 // this device, or the room is left.
 func (j *joining) AskToJoin(ctx context.Context) {
 	for again := true; again && ctx.Err() == nil; {
@@ -138,6 +138,7 @@ func (j *joining) AskToJoin(ctx context.Context) {
 func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool) {
 	pause, unknown := joinMinDelay, time.Time{}
 	unreachableAt := j.Host.Now() // when an attempt last reached no member
+	unnamed := unnamedMembers{host: j.Host, calls: make(map[ordering.DeviceKey]inviteCall)}
 	for {
 		m := j.View().Meta
 		if m.State != string(chat.Joining) || m.Via != (ordering.DeviceKey{}) {
@@ -148,7 +149,7 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		isPending := isKnown(j.View()) && (expired == nil || j.Host.Since(l.Expires) < RequestGrace)
 		news := j.Host.Net.News()
 		withdraws := j.View().Leaving
-		reply, via, err := j.askOnce(current, l, false)
+		reply, via, err := j.askAnyMember(current, l, &unnamed)
 		if err == nil || errors.Is(err, p2p.ErrNewer) || errors.Is(err, p2p.ErrOlder) {
 			news = nil // a member is reachable, so network changes must not skip the backoff
 		}
@@ -227,16 +228,20 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 	}
 }
 
-// askOnce makes one join attempt, using the invite's addresses and the peers that already share the room. If
-// look is set, it only checks whether this device has been admitted.
-func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.JoinReply, ordering.DeviceKey, error) {
+// askOnce makes one join attempt, using the invite's addresses, the peers that already share the room, and the connected
+// devices in known. If look is set, it only checks whether this device has been admitted.
+func (j *joining) askOnce(
+	ctx context.Context,
+	l invite.Link,
+	look bool,
+	known ...ordering.DeviceKey,
+) (wire.JoinReply, ordering.DeviceKey, error) {
 	ctx, cancel := context.WithTimeout(ctx, JoinTimeout)
 	defer cancel()
 	var addrs []string
-	var known []ordering.DeviceKey // devices whose addresses are known from other rooms
 	v := j.View()
 	for _, p := range l.Peers {
-		if len(p.Addrs) == 0 {
+		if len(p.Addrs) == 0 { // its addresses are known from other rooms
 			known = append(known, p.Device)
 		}
 		for _, a := range p.Addrs {

@@ -58,6 +58,8 @@ var actions = map[string]action{
 	"pin":      {"MESSAGE", 0, (*planner).pin, (*world).togglePin},
 	"ask":      {"ROOM", 0, nil, (*world).requireApproval},
 	"request":  {"ROOM DEVICE", 0, nil, (*world).request},
+	"share":    {"ROOM", 0, nil, (*world).shareLink},
+	"join":     {"ROOM", 0, nil, (*world).joinByLink},
 	"approve":  {"ROOM", 0, (*planner).inOwnGroup, (*world).approve},
 
 	"convene":     {"ROOM", 4, (*planner).meeting, (*world).convene},

@@ -46,6 +46,7 @@ type room struct {
 	lastRead map[string]time.Time   // when each person last read or wrote in the room
 
 	titles, descriptions revisions
+	sharedLink           string // an invite that was passed on outside the program
 	needsApproval        bool
 	requests             map[*device]*joinRequest
 

@@ -114,6 +114,39 @@ func (w *world) invite(s step) bool {
 	return true
 }
 
+// shareLink makes an invite that is used later.
+func (w *world) shareLink(s step) bool {
+	host := w.screenOf(s, s.args[0])
+	if !host.isMember() {
+		return false
+	}
+	link, err := host.device.node.Invite(w.ctx, chat.InviteOptions{Room: host.ID, Expires: chat.NeverExpires})
+	w.must(err)
+	host.model.sharedLink = link
+	return true
+}
+
+// joinByLink uses the shared invite for a first join, while some member is on. That member need not be the invite's author.
+func (w *world) joinByLink(s step) bool {
+	r, guest := w.room(s.args[0]), w.running(s.actor)
+	host := find(w.screens(), func(in *screen) bool { return in.model == r && in.isMember() })
+	if host == nil || guest == nil || r.sharedLink == "" || !host.mayInvite(guest) {
+		return false
+	}
+	r.members[guest.person] = true
+	r.membershipChanges[guest.person]++
+	r.recordNewcomer(guest, host.device)
+	_, err := guest.node.JoinRoom(w.ctx, r.sharedLink)
+	w.must(err)
+	w.await("an invited person gets in", func() error {
+		if !guest.screens[r].isActive() {
+			return fmt.Errorf("%s has not joined %s", guest.name, r.name)
+		}
+		return nil
+	})
+	return true
+}
+
 // mayInvite reports whether an invite from this device must admit the guest. A removal revokes invites, so the device
 // must know of all removals.
 func (s *screen) mayInvite(guest *device) bool {

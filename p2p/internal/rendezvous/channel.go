@@ -20,15 +20,16 @@ const (
 	Host               // this node announces for everybody who has an invite
 	Guest              // this node has an invite, and reads the announcement of a host
 	Group              // all members of a room announce, so that those who do not know of each other yet can meet
+	Reader             // this node has an invite, and reads the announcements of any members in a Group channel
 )
 
 // Channel is a place in the DHT that only the holders of its secret can find and read.
 type Channel struct {
 	Role   Role
-	Device ordering.DeviceKey // the other side; unset for Host and Group
+	Device ordering.DeviceKey // the other side; unset for Host, Group and Reader
 	Secret [32]byte           // the secret of the invite or the room; unset for Member
 	Room   ordering.RoomID    // for Host, the room to name in a Sighting; zero if there is none
-	// ExpiresMS is the Unix time in milliseconds at which a Host stops announcing, or 0 for never.
+	// ExpiresMS is the Unix time in milliseconds at which this node stops announcing, or 0 for never.
 	ExpiresMS int64
 	// Paused stops the traffic of the channel. Unlike removing the channel, it revokes nobody's right to call.
 	Paused bool
@@ -36,6 +37,9 @@ type Channel struct {
 
 // isMutual reports whether both sides announce in the channel.
 func (c Channel) isMutual() bool { return c.Role == Member || c.Role == Group }
+
+// isGuest reports whether this node only reads the channel.
+func (c Channel) isGuest() bool { return c.Role == Guest || c.Role == Reader }
 
 // A visit is a full lookup of a channel's slot. A check is a single query for changes since then.
 const (
@@ -105,7 +109,7 @@ func (f *Finder) step(ctx context.Context, c *channel) (time.Duration, error) {
 	c.failures = 0
 	delay := time.Until(c.nextVisit)
 	justAnnounced := c.isMutual() && c.favourite && c.checks < memberChecks
-	if c.Role == Guest || justAnnounced {
+	if c.isGuest() || justAnnounced {
 		delay = min(delay, backoff.Delay(minCheckDelay, maxCheckDelay, c.checks))
 	}
 	return delay, nil
@@ -126,7 +130,7 @@ func (f *Finder) visit(ctx context.Context, c *channel, key channelKey) error {
 		return err
 	}
 	interval := visitInterval
-	if c.Role == Guest {
+	if c.isGuest() {
 		interval = backoff.Delay(minVisitDelay, maxVisitDelay, c.visits)
 		c.theirs = nil
 	}
@@ -135,7 +139,7 @@ func (f *Finder) visit(ctx context.Context, c *channel, key channelKey) error {
 	c.visits++
 
 	theirs := f.handleAnnouncements(ctx, c, item, c.keys)
-	if c.Role != Guest {
+	if !c.isGuest() {
 		return f.announce(ctx, c, theirs)
 	}
 	if theirs == nil {
@@ -223,7 +227,7 @@ func (f *Finder) seeks(c Channel, d ordering.DeviceKey) bool {
 		return false
 	case Member, Guest:
 		return d == c.Device
-	case Group:
+	case Group, Reader:
 	}
 	if d == deviceOf(f.cfg.Key) {
 		return false

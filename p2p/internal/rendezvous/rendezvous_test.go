@@ -103,6 +103,17 @@ func TestNewcomerConnectsToMemberThatHasNotLearnedOfItsAdmission(t *testing.T) {
 	}
 }
 
+func TestReaderReachesAMemberThatItDoesNotKnow(t *testing.T) {
+	channels := map[byte]Channel{1: group, 2: {Role: Reader, Secret: group.Secret}}
+	for first, second := range map[byte]byte{1: 2, 2: 1} {
+		play(t, func(w *world) {
+			w.start(first, careless, channels[first])
+			time.Sleep(3 * time.Hour)
+			w.start(second, careless, channels[second]).mustMeet(first, 2*soon)
+		})
+	}
+}
+
 func TestAPausedChannelSendsNothingAndKeepsTheInbox(t *testing.T) {
 	play(t, func(w *world) {
 		a := w.start(1, plain, group)

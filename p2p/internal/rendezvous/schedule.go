@@ -54,7 +54,7 @@ func (f *Finder) isActive(c *channel) bool {
 	if paused {
 		return false
 	}
-	if c.Role == Host || c.Role == Group {
+	if c.Role == Host || c.Role == Group || c.Role == Reader {
 		return c.ExpiresMS == 0 || f.now().UnixMilli() < c.ExpiresMS
 	}
 	wanted := c.Role == Guest || f.cfg.Network.Wants(c.Device)
@@ -113,7 +113,7 @@ func (c *channel) restart() {
 		c.due = c.due.Add(jitter(memberGrace))
 	case Group:
 		c.due = c.due.Add(jitter(groupGrace))
-	case Host, Guest:
+	case Host, Guest, Reader:
 	}
 }
 

@@ -1,0 +1,78 @@
+package node
+
+import (
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/p2p"
+	"tertulia/p2p/wire"
+)
+
+// inviteBeforeBob returns a link that names only Ana, and Bob, who has joined since. Both are off.
+func inviteBeforeBob(t *testing.T, rules ...chat.Rule) (link string, bob *rig) {
+	ana := party(t, "Ana")[0]
+	link = ana.invite(chat.InviteOptions{})
+	bob = start(t, loopback(t, "Bob"))
+	bob.join(link)
+	for _, r := range rules {
+		rule(r, true, ana, bob)
+	}
+	time.Sleep(meetingTime)
+	switchOff(ana, bob)
+	return link, bob
+}
+
+func TestGuestJoinsThroughAMemberThatItsLinkDoesNotName(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		link, bob := inviteBeforeBob(t)
+		switchOn(bob)
+		id := bob.say("welcome").ID
+		cid := start(t, loopback(t, "Cid"))
+		cid.host.Net.Meet(bob.Addrs()) // as if they were on one network
+		cid.join(link)
+		cid.untilShown(id)
+	})
+}
+
+func TestMemberAnswersNoCallForAnInviteThatItDoesNotKnow(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		link, bob := inviteBeforeBob(t)
+		switchOn(bob)
+		eve := start(t, loopback(t, "Eve"))
+		eve.host.Net.Meet(bob.Addrs())
+		time.Sleep(meetingTime)
+		key := must(invite.Parse(link, time.Now()))(t).PublicKey()
+		ofOtherGuest, _ := replica.InviteProofs(key, ordering.DeviceKey{1}, bob.device())
+		ofOtherInvite, _ := replica.InviteProofs(ordering.InviteKey{1}, eve.device(), bob.device())
+		for _, data := range [][]byte{nil, ofOtherGuest, ofOtherInvite} {
+			reply := must(eve.host.Net.Mail(t.Context(), bob.device(), wire.MailRequest{Call: replica.InviteCall, Data: data}))(t)
+			if len(reply.Data) > 0 {
+				t.Errorf("Bob answers the request %x", data)
+			}
+		}
+	})
+}
+
+func TestUnnamedMemberAnnouncesItselfToGuestsUnlessTheyNeedAnApproval(t *testing.T) {
+	t.Parallel()
+	for _, rules := range [][]chat.Rule{nil, {chat.RuleAsk}} {
+		inVirtualTime(t, func(t *testing.T) {
+			text, bob := inviteBeforeBob(t, rules...)
+			switchOn(bob)
+			link := must(invite.Parse(text, time.Now()))(t)
+			link.Ticket = bob.groupSecret().Ticket(link.PublicKey())
+			channel := invites.GuestChannels(link)[1]
+			channel.Role = p2p.InGroup
+			if announces := bob.plans(channel); announces != (rules == nil) {
+				t.Errorf("with the rules %v, Bob announces himself: %t", rules, announces)
+			}
+		})
+	}
+}
