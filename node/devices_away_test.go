@@ -332,6 +332,30 @@ func TestUnlinkingADeviceLeavesItsUndeliveredMessageWithoutATick(t *testing.T) {
 	})
 }
 
+func TestUnlinkedDeviceCannotChangeItsOwnersNameOrPicture(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		var ana string
+		desk.workAlone(func() {
+			ana = desk.poses("Ana", square(t, 40))
+			desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
+		})
+		laptop.workAlone(func() { laptop.poses("Thief", square(t, 50)) })
+		meetBriefly(laptop, bob)
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		if name := desk.people.Chosen(); name != "Ana" {
+			t.Errorf("Ana's computer calls her %q", name)
+		}
+		for _, r := range []*rig{desk, bob} {
+			if title, side := r.inner().View().TitleOf(desk.device()), r.sideOf(ana); title != "Ana" || side != 40 {
+				t.Errorf("%s shows her as %q, with the picture of size %d", r.NodeID(), title, side)
+			}
+		}
+	})
+}
+
 func TestAdminIsWarnedIfUnlinkingADeviceUndoesItsRemovalOfAMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

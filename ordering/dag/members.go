@@ -181,6 +181,16 @@ func (g *Graph) RemovedAt(d ordering.DeviceKey) (ts uint64) {
 	return ts
 }
 
+// UnlinkedAtMS returns the wall clock at which another device of the same person removed d, if that is why d is no member.
+func (g *Graph) UnlinkedAtMS(d ordering.DeviceKey) (wallMS int64, isUnlinked bool) {
+	list, out := g.members.removals(g.members.all, d)
+	if !out {
+		return 0, false
+	}
+	removal := &g.members.list[list[len(list)-1]]
+	return removal.wallMS, removal.consented
+}
+
 // Invite is an invite that is neither revoked nor used up. It may have expired.
 type Invite struct {
 	ordering.Invite

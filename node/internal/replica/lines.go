@@ -53,6 +53,8 @@ type lines struct {
 	AskAt                time.Time // earliest time for the next key request
 	restored             bool      // rejoining after a backup restore, so history may be unread
 
+	voidPortraits []storage.Portrait // chosen on an unlinked device, and not yet replaced
+
 	portraitsDue        bool // the room may lack a local author's profile picture
 	shownMembersVersion int  // MembersVersion of the published view; -1 forces a rebuild
 	cachedTimer         timerSetting
@@ -154,6 +156,9 @@ func (ls *lines) store(ctx context.Context, w *storage.Write) error {
 		}
 	}
 	ls.notePortraits(w)
+	if err := ls.replaceVoidPortraits(ctx); err != nil { // the next commit tries again
+		ls.Log.Warn("could not replace the picture that an unlinked device has chosen", "err", err)
+	}
 	if len(w.Authors) > 0 || len(merges) > len(ls.MergedPeople) {
 		ls.Phones, ls.MergedPeople = phones, merges
 		ls.Authors.Update(others)
@@ -242,7 +247,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		l.Changes = true // hide the line: the linked device announces itself
 	}
 	if e.Kind == ordering.LinePortrait && l.Readable {
-		l.Portrait = entrytext.PortraitIn(e, p)
+		l.Portrait = ls.portraitIn(e, p)
 		l.Report = ls.reportIn(e, p)
 		ls.joiners.take(e, p)
 		ls.claims.take(e, p)

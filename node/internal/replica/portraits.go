@@ -8,9 +8,41 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/clientid"
+	"tertulia/node/internal/entrytext"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
+
+// portraitIn returns the profile picture that an entry sets, or nil. It sets aside a picture that was chosen on an unlinked
+// device.
+func (ls *lines) portraitIn(e *ordering.Entry, payload *ordering.Payload) *storage.Portrait {
+	p := entrytext.PortraitIn(e, payload)
+	if p == nil || !ls.wasUnlinkedBefore(e.Origin.Device, p.Version) {
+		return p
+	}
+	if _, isLocal := ls.People.KeyOf(p.Person); isLocal {
+		ls.voidPortraits = append(ls.voidPortraits, *p)
+	}
+	return nil
+}
+
+// replaceVoidPortraits gives a local person's picture a higher version than the one that an unlinked device has chosen. Some
+// members may have taken that one before they knew of the removal.
+func (ls *lines) replaceVoidPortraits(ctx context.Context) error {
+	for _, void := range ls.voidPortraits {
+		own, err := ls.Host.Store.Portrait(ctx, void.Person)
+		if err == nil && own.Version <= void.Version {
+			own.Version = void.Version + 1
+			err = ls.Host.Store.KeepPortrait(ctx, own)
+		}
+		if err != nil {
+			return err
+		}
+		ls.portraitsDue = true
+	}
+	ls.voidPortraits = nil
+	return nil
+}
 
 // notePortraits schedules writing profile pictures if w changes a local author, and notifies front ends if w
 // contains a profile picture.

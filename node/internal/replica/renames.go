@@ -32,6 +32,7 @@ type rename struct {
 	person  ordering.PersonKey
 	name    string
 	version int64
+	device  ordering.DeviceKey // wrote the line
 }
 
 // maxRenameCounter is the highest number that earlier releases put into the client id of a rename. It is no version.
@@ -50,7 +51,12 @@ func versionIn(id string) int64 {
 
 // take notes a readable rename.
 func (rs *renames) take(e *ordering.Entry, l *storage.Line) {
-	rs.arrived = append(rs.arrived, rename{person: e.Client.Key, name: l.Sender, version: versionIn(e.Client.ID)})
+	rs.arrived = append(rs.arrived, rename{
+		person:  e.Client.Key,
+		name:    l.Sender,
+		version: versionIn(e.Client.ID),
+		device:  e.Origin.Device,
+	})
 }
 
 // renamesOf returns each origin's last rename of a person.
@@ -171,12 +177,15 @@ func (ls *lines) settleNames(ctx context.Context, w *storage.Write, people []ord
 }
 
 // followOwn gives the node's own person the newest name that the person chose elsewhere, even if this device never
-// connects to the device on which the person chose it.
+// connects to the device on which the person chose it. A name that was chosen on an unlinked device is replaced instead.
 func (ls *lines) followOwn(ctx context.Context, arrived []rename) error {
 	for _, r := range arrived {
 		own, ok := ls.People.Profile()
 		if !ok || r.person != own.Person || r.version <= ls.People.NameVersion() {
 			continue
+		}
+		if ls.wasUnlinkedBefore(r.device, r.version) {
+			r.name, r.version = own.Name, r.version+1
 		}
 		if err := ls.People.FollowName(ctx, r.name, r.version); err != nil {
 			return err
@@ -184,4 +193,11 @@ func (ls *lines) followOwn(ctx context.Context, arrived []rename) error {
 		ls.Siblings.NameChanged()
 	}
 	return nil
+}
+
+// wasUnlinkedBefore reports whether d's owner had removed d when d chose a name or a picture with the given version. Such a
+// device still has the person's key, and a member that does not know of the removal takes its lines.
+func (ls *lines) wasUnlinkedBefore(d ordering.DeviceKey, version int64) bool {
+	unlinkedAtMS, isUnlinked := ls.state.core.Graph().UnlinkedAtMS(d)
+	return isUnlinked && unlinkedAtMS < version
 }
