@@ -293,6 +293,27 @@ func TestBlockingAndUnblockingAnAbsentPerson(t *testing.T) {
 	})
 }
 
+func TestUnansweredRequestKeepsTheNewNameAfterTheGroupIsDeleted(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		id, _ := ana.writeTo("Bob", "oi")
+		bob.untilDirect(id, chat.WaitRequest, "oi")
+		bob.succeeds(bob.SetUsername(t.Context(), "Robert"))
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.DeleteRoom(t.Context(), lobby, true))
+		switchOff(ana, bob)
+		ana.workAlone(func() {
+			if name := ana.state(id).Name; name != "Robert" {
+				t.Errorf("the conversation is called %q", name)
+			}
+		})
+	})
+}
+
 func TestRequestArrivesWithinMinutesOfTheUnblocking(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

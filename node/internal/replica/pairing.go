@@ -94,6 +94,19 @@ func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
 	return p
 }
 
+// savePartnerName stores the name of a person who has not written in a direct conversation yet. The name comes from a group,
+// which may be deleted.
+func (r *Room) savePartnerName() {
+	v := r.View()
+	if v.Pair.OtherName == "" || v.Pair.OtherName == r.meta.Name || v.Authors.Joined(v.Pair.Other) {
+		return
+	}
+	r.meta.Name = v.Pair.OtherName
+	if err := r.saveMeta(); err != nil {
+		r.Log.Warn("could not store the other person's name", "err", err)
+	}
+}
+
 // ownProfile returns the person whom this node automatically announces in the room, if there is one.
 func (ls *lines) ownProfile() (people.Profile, bool) {
 	v := ls.View()

@@ -483,6 +483,7 @@ func (r *Room) flush() {
 	r.checkFetchedLeave()
 	r.checkFarewell()
 	r.views.publish()
+	r.savePartnerName()
 	if r.delivered.saveDue(now, r.View().Held) {
 		r.saveDelivery()
 	}
