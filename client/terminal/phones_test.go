@@ -20,3 +20,15 @@ func TestWhoCommandMarksAwayPhoneUsers(t *testing.T) {
 		t.Errorf("prints %q", got)
 	}
 }
+
+func TestWhoListsNobodyAsBothHereAndAway(t *testing.T) {
+	members := []chat.Member{
+		{Title: "Ana", PeerID: "a1"},
+		{Title: "Ana (laptop)", PeerID: "a2", LinkedTo: "a1", State: chat.PeerConnected},
+		{Title: "Bob", PeerID: "b1"},
+		{Title: "Bob (laptop)", PeerID: "b2", LinkedTo: "b1"},
+	}
+	if got := whoWords(members); got != "here: Ana; away: Bob" {
+		t.Errorf("/who prints %q", got)
+	}
+}

@@ -97,10 +97,10 @@ func (p *Printer) replyWho(room chat.Room, members []chat.Member) {
 	p.status(whoWords(members))
 }
 
-// whoWords lists the members that are online, then those that are away.
+// whoWords lists the people who are online on any of their computers, then the others.
 func whoWords(members []chat.Member) string {
 	var here, away []string
-	for _, m := range members {
+	for _, m := range chat.ByPerson(members) {
 		name := m.Title
 		if m.Self {
 			name += " (this computer)"

@@ -130,8 +130,8 @@ func trustWarning(w chat.Warning) (message, hint string) {
 		return message, hint
 	case chat.WarnStray:
 		message = fmt.Sprintf(
-			"%s joined through a member who has been removed, or who did not know that the invite was no longer valid "+
-				"or needed approval, or was let in on one computer and later refused on another. "+
+			"%s was let in by a computer that lacked the latest news: the invite was used up or revoked, an approval was "+
+				"needed or was refused elsewhere, or that computer had been removed. "+
 				"This may be a stranger, or a removed person using another computer.", people)
 		hint = "Find out who this person is. " +
 			"Then remove the member (tertulia members remove), or compare codes (tertulia members verify)."

@@ -677,7 +677,7 @@ const (
 	SpaceRest      = "The other files were cleared."
 	SpaceKeep      = "Keep them"
 	SpaceUntold    = "The others do not know yet that you left. The conversation will be deleted once they do. If you delete it now, your last messages may never reach them."
-	DeleteLater    = "The conversation will be deleted from this computer once the others have learnt that you left."
+	DeleteLater    = "{{.Name}} will be deleted from this computer once the others have learnt that you left."
 	DeleteRoom     = "Delete conversation"
 	DeleteRoomSure = "Your copy of “{{.Room}}” is deleted, with all its files. The other members keep theirs."
 	DeleteRoomToo  = "Delete my copy and its files"

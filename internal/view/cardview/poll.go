@@ -210,19 +210,20 @@ func drawUnofficial(v *View, c *chat.Card, r Reader) {
 }
 
 // addLateVotes says which votes came after the close. Until the result is final, such a vote may still get an earlier position.
+// The final text names the closer, because another chair may have closed the vote too, with more votes.
 func (r Reader) addLateVotes(v *View, c *chat.Card) {
-	count := locale.Args{"Count": r.number(c.LateVoters)}
+	args := locale.Args{"Count": r.number(c.LateVoters), "Name": nameOf(&c.ClosedBy)}
 	switch {
 	case c.Late && !v.Final:
 		v.Warning = r.tr(phrase.CardMaybeLate)
 	case c.Late && VotesForOthers(c):
 		v.Warning = r.tr(phrase.CardLateBallots)
 	case c.Late:
-		v.Warning = r.tr(phrase.CardLate)
+		v.Warning = r.tr(phrase.CardLate, args)
 	case c.LateVoters > 0 && !v.Final:
-		v.Notes = append(v.Notes, r.tr(phrase.CardMaybeLateVoters, count))
+		v.Notes = append(v.Notes, r.tr(phrase.CardMaybeLateVoters, args))
 	case c.LateVoters > 0:
-		v.Notes = append(v.Notes, r.tr(phrase.CardLateVoters, count))
+		v.Notes = append(v.Notes, r.tr(phrase.CardLateVoters, args))
 	}
 	v.Late = c.Late && v.Final
 }

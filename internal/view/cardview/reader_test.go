@@ -28,6 +28,10 @@ func TestVoteIsShownAsLateOnlyOnceCloseIsFinal(t *testing.T) {
 	if final := Of(&c, member); early.Late || !final.Late {
 		t.Errorf("it is late: %v, and then %v", early.Late, final.Late)
 	}
+	c.ClosedBy.Name = "Tiago"
+	if warning := Of(&c, member).Warning; !strings.Contains(warning, "Tiago closed the vote") {
+		t.Errorf("the warning does not name the closer: %q", warning)
+	}
 }
 
 func TestSpeakerListStatusStartsWithReadersPosition(t *testing.T) {

@@ -58,7 +58,7 @@ func (d *Dialogs) confirmLeave(room chat.Room, title, words, act string) {
 	d.Confirm(title, words, act, func(s *kit.Sheet) {
 		s.Hide()
 		if erase.Checked {
-			d.leaveAndDelete(room.ID)
+			d.leaveAndDelete(room.ID, room.Name)
 		} else {
 			d.leave(room.ID)
 		}
@@ -66,7 +66,7 @@ func (d *Dialogs) confirmLeave(room chat.Room, title, words, act string) {
 }
 
 // leaveAndDelete leaves a room and deletes its data. If the node postpones the deletion, a notice says so.
-func (d *Dialogs) leaveAndDelete(room string) {
+func (d *Dialogs) leaveAndDelete(room, name string) {
 	call := func(ctx context.Context) error {
 		ctx = context.WithoutCancel(ctx) // the room has gone from the list, so the user may quit at once
 		if err := d.Node.LeaveRoom(ctx, room); err != nil {
@@ -77,7 +77,7 @@ func (d *Dialogs) leaveAndDelete(room string) {
 	d.OnLeave()
 	d.Leave(room, call, func(err error) {
 		if chat.CodeOf(err) == chat.CodeConflict {
-			d.Notice.Info(kit.Tr(phrase.DeleteLater), "")
+			d.Notice.Info(kit.Tr(phrase.DeleteLater, locale.Args{"Name": roomtext.QuotedName(name)}), "")
 			return
 		}
 		d.Notice.Fail(err)
