@@ -222,9 +222,9 @@ func (m *membership) racedWithRemoval(admit int, counts raceFilter) bool {
 	return false
 }
 
-// UnlinkedAdmits returns the Admit entries that a removed device wrote without its remover's knowledge, and that are not in the
-// causal past of the last entry of the chain own.
-func (g *Graph) UnlinkedAdmits(own ordering.Origin) (list []ordering.Ref) {
+// HasUnlinkedAdmit reports whether a removed device wrote an Admit entry that is neither in the causal past of its removal,
+// nor in that of the last entry of the chain own.
+func (g *Graph) HasUnlinkedAdmit(own ordering.Origin) bool {
 	m := &g.members
 	var linked *facts
 	if chain := g.chains[own]; len(chain) > 0 {
@@ -236,8 +236,8 @@ func (g *Graph) UnlinkedAdmits(own ordering.Origin) (list []ordering.Ref) {
 		}
 		removals, isRemoved := m.removals(m.all, admit.author)
 		if isRemoved && !m.list[removals[len(removals)-1]].past.has(i) {
-			list = append(list, admit.ref())
+			return true
 		}
 	}
-	return list
+	return false
 }

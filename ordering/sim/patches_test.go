@@ -49,8 +49,8 @@ var patches = []struct {
 	{
 		bug:   "H6: a link by the guest of a removed device suffices",
 		file:  "room/removed.go",
-		right: ", f.graph.UnlinkedAdmits(f.cfg.Self))",
-		wrong: ")",
+		right: "|| f.graph.HasUnlinkedAdmit(f.cfg.Self)",
+		wrong: "",
 		scene: "h06_guest_without_majority",
 	},
 	{

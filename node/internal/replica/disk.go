@@ -48,7 +48,6 @@ func (r *Room) load(ctx context.Context) error {
 	r.keys.Grants = nil
 	r.keys.gone = ordering.Key{}
 	r.keys.named = [3]int{}
-	r.keys.straysConfirmed = 0
 	r.pending.at, r.pending.mode = ordering.Key{}, 0
 	clear(r.pending.choices)
 	r.pending.first = ""

@@ -36,8 +36,6 @@ type keys struct {
 	// named has the MembersVersion and the numbers of grants and keys when ungranted last found nothing
 	// missing, so that the scan can be skipped (M2).
 	named [3]int
-	// straysConfirmed is the MembersVersion at which mustConfirmStray last found nothing to do.
-	straysConfirmed int
 }
 
 // KeyGrant records that the entry with the sort key At gave the room key ID to the devices To.
@@ -127,11 +125,10 @@ func (ks *keys) Newest() []ordering.RoomKey {
 	return keys
 }
 
-// needsRotation reports whether a new key is needed: every existing key may be known to a non-member, or a stray must be
-// confirmed.
+// needsRotation reports whether a new key is needed: every existing key may be known to a non-member.
 func (ks *keys) needsRotation() bool {
 	for range ks.safe {
-		return ks.mustConfirmStray()
+		return false
 	}
 	return ks.hasFormerMember()
 }
