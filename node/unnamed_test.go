@@ -40,6 +40,50 @@ func TestGuestJoinsThroughAMemberThatItsLinkDoesNotName(t *testing.T) {
 	})
 }
 
+// asksThrough starts a guest on the network of member, and lets it use a link.
+func asksThrough(t *testing.T, name string, member *rig, link string) *rig {
+	guest := start(t, loopback(t, name))
+	guest.host.Net.Meet(member.Addrs())
+	time.Sleep(time.Second)
+	must(guest.JoinRoom(t.Context(), link))(t)
+	time.Sleep(time.Second)
+	return guest
+}
+
+func TestUnnamedMemberTakesARequestAndItsWithdrawalAtOnce(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		link, bob := inviteBeforeBob(t, chat.RuleAsk)
+		switchOn(bob)
+		cid := asksThrough(t, "Cid", bob, link)
+		if reason := cid.state(lobby).Waiting.Reason; reason != chat.WaitApproval {
+			t.Errorf("Cid waits for %q", reason)
+		}
+		cid.succeeds(cid.LeaveRoom(t.Context(), lobby))
+		time.Sleep(time.Second)
+		if requesters := bob.inner().View().Requesters; len(requesters) > 0 {
+			t.Errorf("Bob still has %d requests", len(requesters))
+		}
+	})
+}
+
+func TestUnnamedMemberSaysThatAnInviteIsUsedUp(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := party(t, "Ana")[0]
+		link := ana.invite(chat.InviteOptions{Uses: 1})
+		bob := start(t, loopback(t, "Bob"))
+		bob.join(link)
+		time.Sleep(meetingTime)
+		ana.stop()
+		cid := asksThrough(t, "Cid", bob, link)
+		time.Sleep(time.Minute)
+		if reason := cid.state(lobby).Waiting.Reason; reason != chat.WaitUsedUp {
+			t.Errorf("Cid waits for %q", reason)
+		}
+	})
+}
+
 func TestMemberAnswersNoCallForAnInviteThatItDoesNotKnow(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

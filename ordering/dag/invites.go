@@ -180,7 +180,15 @@ func (m *membership) revoked(set *facts, key ordering.InviteKey) bool {
 }
 
 // openInvites returns the invites that were not ended and are not used up.
-func (m *membership) openInvites() (list []Invite) {
+func (m *membership) openInvites() []Invite {
+	isUsedUp := func(i Invite) bool { return i.Uses > 0 && i.Used >= i.Uses }
+	return slices.DeleteFunc(m.unrevokedInvites(), isUsedUp)
+}
+
+// UnrevokedInvites is like [Graph.Invites], but includes the invites that are used up.
+func (g *Graph) UnrevokedInvites() []Invite { return g.members.unrevokedInvites() }
+
+func (m *membership) unrevokedInvites() (list []Invite) {
 	var made []int
 	createsInvite := func(f *fact) bool { return f.kind == ordering.KindInvite || f.kind == ordering.KindGenesis }
 	for i, f := range m.where(m.all, createsInvite) {
@@ -191,9 +199,7 @@ func (m *membership) openInvites() (list []Invite) {
 	slices.SortFunc(made, func(a, b int) int { return m.list[a].at.Compare(m.list[b].at) })
 	for _, i := range made {
 		f := &m.list[i]
-		if used := m.used(m.all, f.invite.Key); f.invite.Uses == 0 || used < f.invite.Uses {
-			list = append(list, Invite{Invite: f.invite, By: f.author, Used: used})
-		}
+		list = append(list, Invite{Invite: f.invite, By: f.author, Used: m.used(m.all, f.invite.Key)})
 	}
 	return list
 }

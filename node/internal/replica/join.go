@@ -261,11 +261,6 @@ func (j *joining) askOnce(
 			addrs = append(addrs, j.Host.Net.AddrsOf(d)...)
 		}
 	}
-	noteKept := func(reply wire.JoinReply) {
-		if reply.Kept && !j.View().RequestKept {
-			j.calls.post(j.state.ctx, func() { j.setKept(j.state.asking()) }) //nolint:errcheck // stopping
-		}
-	}
 	requestFor := func(admitter ordering.DeviceKey) wire.JoinRequest {
 		req := wire.JoinRequest{
 			Room:   l.Room,
@@ -283,7 +278,7 @@ func (j *joining) askOnce(
 		copy(req.Proof[:], ed25519.Sign(l.Key(), JoinProof(req, admitter)))
 		return req
 	}
-	reply, via, err := j.Host.Net.JoinObserved(ctx, addrs, known, requestFor, noteKept)
+	reply, via, err := j.Host.Net.JoinObserved(ctx, addrs, known, requestFor, j.noteKept)
 	isWelcome := err == nil && reply.Refused == ""
 	if isWelcome && v.IsMailbox(via) && j.followsRemovedDevice(l) {
 		reply = wire.JoinReply{Refused: wire.RefusedRevoked}

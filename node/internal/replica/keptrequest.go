@@ -11,6 +11,7 @@ import (
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/p2p/wire"
 	"tertulia/storage"
 )
 
@@ -38,6 +39,18 @@ func (j *joining) setKept(kept bool) {
 	}
 	if err := j.Host.Store.Put(context.WithoutCancel(j.state.ctx), j.keptSetting(), value); err != nil {
 		j.Log.Warn("could not store whether the members have the request to join", "err", err)
+	}
+}
+
+// noteKept handles one member's reply while the attempt still waits for the members that are off, which can take many seconds.
+func (j *joining) noteKept(reply wire.JoinReply) {
+	v := j.View()
+	if reply.Kept && !v.RequestKept {
+		j.calls.post(j.state.ctx, func() { j.setKept(j.state.asking()) }) //nolint:errcheck // stopping
+	}
+	awaitsApproval := reply.Kept && reply.Refused == wire.RefusedNeedsCreator && !v.Removed
+	if awaitsApproval && v.Meta.Reason != string(chat.WaitApproval) {
+		j.waitForApproval(j.state.ctx, reply)
 	}
 }
 

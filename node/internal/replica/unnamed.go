@@ -33,7 +33,31 @@ func InviteProofs(key ordering.InviteKey, guest, member ordering.DeviceKey) (req
 	return ofGuest[:], ofMember[:]
 }
 
-// askAnyMember makes one join attempt. If no member that l names is reachable, it also asks the unnamed ones.
+// AnswerInviteCall returns the reply to an [InviteCall] from guest, or nil. It answers for a revoked or expired invite only if
+// the guest has made a request with it. A removed person knows such invites, and must not learn who is a member.
+func (r *Room) AnswerInviteCall(ctx context.Context, guest ordering.DeviceKey, request []byte) []byte {
+	keys, _ := ask(ctx, r.calls, func() (keys []ordering.InviteKey) { // none if the room has stopped
+		for _, i := range r.core.Graph().UnrevokedInvites() {
+			if i.ExpiresMS == 0 || r.Host.Now().UnixMilli() < i.ExpiresMS {
+				keys = append(keys, i.Key)
+			}
+		}
+		for _, x := range r.requests.book.byKey {
+			if x.Device == guest {
+				keys = append(keys, x.Invite)
+			}
+		}
+		return keys
+	})
+	for _, key := range keys {
+		if want, reply := InviteProofs(key, guest, r.Host.Device); hmac.Equal(request, want) {
+			return reply
+		}
+	}
+	return nil
+}
+
+// askAnyMember makes one join attempt, at the members that l names and at the unnamed ones.
 func (j *joining) askAnyMember(
 	ctx context.Context,
 	l invite.Link,
@@ -42,17 +66,13 @@ func (j *joining) askAnyMember(
 	if v := j.View(); v.Private() || v.Removed || v.SeeksNewAdmission() { // not every member can admit this device
 		return j.askOnce(ctx, l, false)
 	}
-	reply, via, err := j.askOnce(ctx, l, false, unnamed.found(l)...)
-	if err != nil && unnamed.search(ctx, l) {
-		return j.askOnce(ctx, l, false, unnamed.found(l)...)
-	}
-	return reply, via, err
+	return j.askOnce(ctx, l, false, unnamed.search(ctx, l)...)
 }
 
 // unnamedMembers finds the members that a link does not name. One goroutine owns it.
 type unnamedMembers struct {
 	host  *host.Host
-	calls map[ordering.DeviceKey]inviteCall // the last call to each connected peer
+	calls map[ordering.DeviceKey]inviteCall // the last completed call to each connected peer
 }
 
 type inviteCall struct {
@@ -62,21 +82,9 @@ type inviteCall struct {
 	isMember bool
 }
 
-// found returns the connected peers that have proved to know the invite of l.
-func (u *unnamedMembers) found(l invite.Link) (members []ordering.DeviceKey) {
-	for d, call := range u.calls {
-		if call.isMember && call.invite == l.PublicKey() && call.session == u.host.Connections.SessionOf(d) {
-			members = append(members, d)
-		}
-	}
-	return members
-}
-
-// search calls the connected peers that were not asked recently, and reports whether one of them knows the invite of l.
-func (u *unnamedMembers) search(ctx context.Context, l invite.Link) (isNew bool) {
-	ctx, cancel := context.WithTimeout(ctx, inviteCallTimeout)
-	defer cancel()
-	peers := u.host.Connections.Where(func(host.Peer) bool { return true })
+// search calls the connected peers that were not asked recently, and returns all that have proved to know the invite of l.
+func (u *unnamedMembers) search(ctx context.Context, l invite.Link) (members []ordering.DeviceKey) {
+	peers := u.host.Connections.Where(func(p host.Peer) bool { return !p.Vital.Suspected })
 	key := l.PublicKey()
 	maps.DeleteFunc(u.calls, func(d ordering.DeviceKey, call inviteCall) bool {
 		isOutdated := !call.isMember && time.Since(call.at) >= inviteCallInterval
@@ -86,23 +94,33 @@ func (u *unnamedMembers) search(ctx context.Context, l invite.Link) (isNew bool)
 		_, wasAsked := u.calls[d]
 		return wasAsked || slices.ContainsFunc(l.Peers, func(named invite.Peer) bool { return named.Device == d })
 	})
-	var mu sync.Mutex // guards u.calls and isNew
+	u.call(ctx, peers, key)
+	for d, call := range u.calls {
+		if call.isMember {
+			members = append(members, d)
+		}
+	}
+	return members
+}
+
+// call sends an [InviteCall] to each of the peers, and records the results of the calls that end in time.
+func (u *unnamedMembers) call(ctx context.Context, peers map[ordering.DeviceKey]host.Peer, key ordering.InviteKey) {
+	ctx, cancel := context.WithTimeout(ctx, inviteCallTimeout)
+	defer cancel()
+	var mu sync.Mutex // guards u.calls
 	var calls sync.WaitGroup
 	for d, peer := range peers {
 		calls.Go(func() {
-			isMember := u.knowsInvite(ctx, d, key)
+			request, want := InviteProofs(key, u.host.Device, d)
+			reply, err := u.host.Net.Mail(ctx, d, wire.MailRequest{Call: InviteCall, Data: request})
+			if ctx.Err() != nil {
+				return
+			}
+			isMember := err == nil && hmac.Equal(reply.Data, want)
 			mu.Lock()
 			defer mu.Unlock()
 			u.calls[d] = inviteCall{invite: key, session: peer.Session, at: time.Now(), isMember: isMember}
-			isNew = isNew || isMember
 		})
 	}
 	calls.Wait()
-	return isNew
-}
-
-func (u *unnamedMembers) knowsInvite(ctx context.Context, d ordering.DeviceKey, key ordering.InviteKey) bool {
-	request, want := InviteProofs(key, u.host.Device, d)
-	reply, err := u.host.Net.Mail(ctx, d, wire.MailRequest{Call: InviteCall, Data: request})
-	return err == nil && hmac.Equal(reply.Data, want)
 }
