@@ -85,12 +85,34 @@ func TestPhoneOnFallbackMemberMovesThereWhenOriginalHostStopsAgain(t *testing.T)
 	h.host.kill()
 	p.sees(openDialog.with(wording("You are Bia. You write through the computer of Bruno.")))
 	h.host.up()
-	p.do("holds", fmt.Sprintf(knowsOther, "location.origin"))
+	p.do("holds", fmt.Sprintf(knowsOther, `location.origin) && !value.includes("offline"`))
 	p.do("evaluate", `{ const all = AbortController.prototype, { abort } = all; all.abort = function () { window.probed = true; abort.call(this) } }`)
 	p.do("press", "Escape")
 	p.do("holds", "window.probed") // a probe aborts its request once it has the answer
 	h.host.kill()
 	p.do("holds", fmt.Sprintf(`location.origin === %q`, origin))
+}
+
+func TestPhoneFindsAMemberThatReturnsAfterItsHostHasGone(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	const knows = `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes(%q))`
+
+	p := h.joins(h.address, "Bia")
+	p.mayAsk(other)
+	p.do("holds", fmt.Sprintf(knows, "http"))
+	second.kill()
+	p.do("holds", fmt.Sprintf(knows, "offline"))
+	h.host.kill()
+	second.up()
+	bruno := second.attach("Bruno")
+	p.writes("Is anybody there?")
+	bruno.hearsFrom("Bia", "Is anybody there?")
 }
 
 func TestAPhoneReturnsToItsOwnMemberWhenTheOtherStopsServing(t *testing.T) {

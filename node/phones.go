@@ -78,6 +78,11 @@ func (n *Node) PageServers(ctx context.Context, roomID string) []chat.PageServer
 	return n.phones.Servers(ctx, roomID)
 }
 
+// OfflinePageServers is like PageServers, for the members that are offline. It has their last known addresses.
+func (n *Node) OfflinePageServers(ctx context.Context, roomID string) []chat.PageServer {
+	return n.phones.OfflineServers(ctx, roomID)
+}
+
 // Members lists the devices that may write in a room.
 func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
 	r, err := n.rooms.Find(ctx, ref)

@@ -29,7 +29,8 @@ type display struct {
 	looks  int // Snapshot.Looks when others was last refreshed
 	others []chat.PageServer
 
-	mailboxAway bool // as last sent with others
+	offline     []chat.PageServer // as last sent with others
+	mailboxAway bool              // as last sent with others
 
 	adaptsBeats bool          // the page supports a change of the heartbeat interval
 	crowd       int           // see [minCrowd]
@@ -145,21 +146,23 @@ func (d *display) sendUpdate(u *view.Update) {
 // sendFailoverServers sends the page the list of servers that it can fail over to, initially and whenever the list
 // or the state of the mailboxes changes.
 func (d *display) sendFailoverServers(mailboxes []chat.Mailbox) {
-	servers := d.node.PageServers(d.ctx, d.RoomID)
+	servers, offline := d.node.PageServers(d.ctx, d.RoomID), d.node.OfflinePageServers(d.ctx, d.RoomID)
 	isOnline := func(m chat.Mailbox) bool { return m.Online }
 	mailboxAway := len(mailboxes) > 0 && !slices.ContainsFunc(mailboxes, isOnline)
-	if d.looks > 0 && slices.Equal(servers, d.others) && mailboxAway == d.mailboxAway {
+	sameServers := slices.Equal(servers, d.others) && slices.Equal(offline, d.offline)
+	if d.looks > 0 && sameServers && mailboxAway == d.mailboxAway {
 		return
 	}
-	d.others = servers
+	d.others, d.offline = servers, offline
 	d.mailboxAway = mailboxAway
 	list := others{MailboxAway: mailboxAway}
-	for _, s := range servers {
+	for i, s := range slices.Concat(servers, offline) {
 		list.Servers = append(list.Servers, otherServer{
 			Origin:  s.Origin,
 			Key:     s.Key,
 			Host:    markup.VisibleLine(s.Host),
 			Mailbox: s.Mailbox,
+			Offline: i >= len(servers),
 		})
 	}
 	d.send(frame{Others: &list})

@@ -248,6 +248,8 @@ type otherServer struct {
 
 	// `origin` is a mailbox, which forwards to the member with `key`.
 	Mailbox bool `json:"mailbox,omitempty"`
+	// The member is offline, and `origin` is its last known address.
+	Offline bool `json:"offline,omitempty"`
 }
 
 type answer struct {

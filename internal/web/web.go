@@ -42,6 +42,7 @@ type Node interface {
 	Door(ctx context.Context, secret string, local bool) (chat.Door, error)
 	Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error)
 	PageServers(ctx context.Context, room string) []chat.PageServer
+	OfflinePageServers(ctx context.Context, room string) []chat.PageServer
 	PageTunnels() <-chan chat.PageTunnel
 	ForwardsPages() bool
 	WebPeers() http.Handler

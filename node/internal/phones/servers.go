@@ -71,17 +71,7 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 			})
 		}
 	}
-	for _, x := range servers {
-		origin := strings.TrimRight(x.page.URL, "/")
-		if origin == "" {
-			ip := s.host.Net.NearIP(x.device)
-			if !ip.IsValid() {
-				continue
-			}
-			origin = schemeOf(x.page.TLS) + "://" + netip.AddrPortFrom(ip, x.page.Port).String()
-		}
-		list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device)})
-	}
+	list = append(list, s.directRoutes(v, servers)...)
 	for _, origin := range origins {
 		for _, x := range absent {
 			list = append(list, chat.PageServer{
@@ -95,8 +85,40 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 	return list
 }
 
-// absentServers returns the members that have a valid address but are offline. A page can reach them through a
-// mailbox later, even if they are never online together with this node.
+// OfflineServers returns the last known direct routes to the members that serve a room's web page, but are offline.
+func (s *Service) OfflineServers(ctx context.Context, ref string) []chat.PageServer {
+	r, err := s.rooms.Find(ctx, ref)
+	if err != nil {
+		return nil
+	}
+	var absent []server
+	s.table.mu.Lock()
+	v := r.View()
+	if rm := s.table.served[r.ID]; rm != nil {
+		absent = rm.absentServers(v, s.host.Now())
+	}
+	s.table.mu.Unlock()
+	return s.directRoutes(v, absent)
+}
+
+// directRoutes returns a route to each server that has a URL, or an address on a local network.
+func (s *Service) directRoutes(v *roomview.View, servers []server) (list []chat.PageServer) {
+	for _, x := range servers {
+		origin := strings.TrimRight(x.page.URL, "/")
+		if origin == "" {
+			ip := s.host.Net.NearIP(x.device)
+			if !ip.IsValid() {
+				continue
+			}
+			origin = schemeOf(x.page.TLS) + "://" + netip.AddrPortFrom(ip, x.page.Port).String()
+		}
+		list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device)})
+	}
+	return list
+}
+
+// absentServers returns the members that have a valid address but are offline. A page can reach them later, even if they
+// are never online together with this node.
 func (rm *room) absentServers(v *roomview.View, now time.Time) (list []server) {
 	for d, n := range rm.notices {
 		if d != v.Origin.Device && n.serves(v, now) && !v.IsOnline(d) {

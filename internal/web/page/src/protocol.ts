@@ -758,6 +758,8 @@ export interface Server {
   host: string;
   /** `origin` is a mailbox, which forwards to the member with `key`. */
   mailbox?: boolean;
+  /** The member is offline, and `origin` is its last known address. */
+  offline?: boolean;
 }
 
 /** Span is a piece of text with uniform formatting. */

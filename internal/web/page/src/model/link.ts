@@ -448,7 +448,8 @@ function enter(channel: Channel, entered: Entered, host: string) {
 async function moveOver(channel: Channel) {
   let text = state.text; // a draft moves too, once it has stopped changing
   const calm = () => state.online && allTaken() && state.text === text && !(state.about || state.sheet || state.at || wanted);
-  const listed = () => saved.get<Server[]>("others")?.some((server) => idOf(server) === idOf(own) && !server.mailbox);
+  const isOwnOnline = (server: Server) => idOf(server) === idOf(own) && !server.mailbox && !server.offline;
+  const listed = () => saved.get<Server[]>("others")?.some(isOwnOnline);
   for (let reachable = false; ; ) {
     text = state.text;
     await sleep(moveMs());
