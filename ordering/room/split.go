@@ -24,15 +24,16 @@ func (l *ledger) differsFrom(s *ordering.ReplicaStatus) (index uint64, differs b
 	return 0, false
 }
 
-// isOnOtherSide reports whether the latest status of a replica shows another order, or that the replica cannot follow
-// the control log.
+// isOnOtherSide reports whether the latest status of a replica shows another order or other committed records, or that
+// the replica cannot follow the control log.
 func (l *ledger) isOnOtherSide(v ordering.Origin) bool {
 	s := l.peers.statusOf(v)
 	if s == nil {
 		return false
 	}
 	_, differs := l.differsFrom(s)
-	return differs || s.Diverged
+	hasOtherRecords := s.LastTerm > 0 && l.log.ConflictsWith(s.Commit, s.LastTerm) // it may not even trust our records (P9)
+	return differs || hasOtherRecords || s.Diverged
 }
 
 // otherSide returns the connected replicas on the other side of a split. A mailbox counts only if it has a seat or is a

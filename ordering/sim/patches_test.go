@@ -54,6 +54,13 @@ var patches = []struct {
 		scene: "h06_guest_without_majority",
 	},
 	{
+		bug:   "P11: only different order hashes show a split",
+		file:  "room/split.go",
+		right: "hasOtherRecords := s.LastTerm > 0",
+		wrong: "hasOtherRecords := false",
+		scene: "p11_split_without_another_order",
+	},
+	{
 		bug:   "P5: an earlier instance of a device is sent records",
 		file:  "room/catchup.go",
 		right: "isLive := f.peers.live[v.Device] == v",
@@ -168,7 +175,7 @@ var patches = []struct {
 	{
 		bug:   "P11: a leader keeps a learner on the other side of a split",
 		file:  "room/split.go",
-		right: "return differs || s.Diverged",
+		right: "return differs || hasOtherRecords || s.Diverged",
 		wrong: "return differs && false",
 		scene: "p11_split_at_rest",
 	},
