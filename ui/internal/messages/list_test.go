@@ -461,6 +461,19 @@ func TestMessageWhoseEdgeAloneIsVisibleIsNotInView(t *testing.T) {
 	}
 }
 
+func TestNoticeAmongTheVisibleMessagesPushesNoneOffTheBottom(t *testing.T) {
+	l, _ := newListWindow(t)
+	w := newWorld(t, l, 100)
+	l.ScrollBy(300)
+	last := w.view[len(w.view)-1]
+	before := edges(l)[last]
+	notice := rowview.Row{Key: "merge", Kind: rowview.RowMerge, Text: "Members were apart"}
+	l.SetRows(slices.Insert(slices.Clone(l.Rows), l.Find(last)-1, notice), l.Older, false)
+	if after := edges(l)[last]; after != before {
+		t.Errorf("the last visible message has moved from %.0f to %.0f", before, after)
+	}
+}
+
 // synthetic is a room of any length that exists only as far as it is looked at.
 type synthetic struct {
 	fakenode.Node

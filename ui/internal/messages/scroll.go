@@ -15,6 +15,7 @@ import (
 type Edge struct {
 	Key       string
 	tentative bool
+	index     int // in Rows
 	Bottom    float32
 }
 
@@ -27,7 +28,7 @@ func (l *List) VisibleEdges() []Edge {
 	for i := l.Anchor; i < l.Last && i < len(l.Rows); i++ {
 		y += l.Shape(i).Height
 		if r := &l.Rows[i]; r.IsMessage() && y > 0 {
-			edges = append(edges, Edge{Key: r.Key, tentative: r.Tentative, Bottom: y})
+			edges = append(edges, Edge{Key: r.Key, tentative: r.Tentative, index: i, Bottom: y})
 		}
 	}
 	return edges
@@ -35,12 +36,19 @@ func (l *List) VisibleEdges() []Edge {
 
 // stableAnchor picks the scroll anchor in the new rows: the first previously visible message whose tentative or
 // final state is unchanged, or else the first that is still present. The index is -1 if none is present.
+//
+// If only a notice was inserted among the visible messages, the last one is the anchor. The notice would otherwise push a message
+// off the screen that has just counted as read.
 func stableAnchor(rows []rowview.Row, view []Edge) (int, Edge) {
 	at := make(map[string]int, len(rows))
 	for i := range rows {
 		for id := range rows[i].IDs() {
 			at[id] = i
 		}
+	}
+	if gainsOnlyNotices(rows, at, view) {
+		last := view[len(view)-1]
+		return at[last.Key], last
 	}
 	first, which := -1, Edge{}
 	for _, e := range view {
@@ -53,6 +61,22 @@ func stableAnchor(rows []rowview.Row, view []Edge) (int, Edge) {
 		}
 	}
 	return first, which
+}
+
+// gainsOnlyNotices reports whether rows has the messages of view in the same order, with more rows but no other messages
+// between them. at maps the key of a message to its index in rows.
+func gainsOnlyNotices(rows []rowview.Row, at map[string]int, view []Edge) bool {
+	if len(view) == 0 {
+		return false
+	}
+	top, bottom := view[0], view[len(view)-1]
+	from, hasTop := at[top.Key]
+	to := at[bottom.Key]
+	if !hasTop || to-from <= bottom.index-top.index {
+		return false
+	}
+	messages := slices.DeleteFunc(slices.Clone(rows[from:to+1]), func(r rowview.Row) bool { return !r.IsMessage() })
+	return slices.EqualFunc(messages, view, func(r rowview.Row, e Edge) bool { return r.Key == e.Key })
 }
 
 // PinToEnd scrolls to the end and pins the list there.
