@@ -108,11 +108,18 @@ func TestPhoneFindsAMemberThatReturnsAfterItsHostHasGone(t *testing.T) {
 	p.do("holds", fmt.Sprintf(knows, "http"))
 	second.kill()
 	p.do("holds", fmt.Sprintf(knows, "offline"))
+	h.host.attach("Ana").writes("Only Ana has this")
+	p.showsOnce("Only Ana has this")
 	h.host.kill()
 	second.up()
 	bruno := second.attach("Bruno")
 	p.writes("Is anybody there?")
 	bruno.hearsFrom("Bia", "Is anybody there?")
+	isBehind := saying("status", "This computer does not have the newest messages yet.")
+	p.sees(isBehind)
+	h.host.up()
+	p.showsOnce("Only Ana has this")
+	p.do("lacks", isBehind)
 }
 
 func TestAPhoneReturnsToItsOwnMemberWhenTheOtherStopsServing(t *testing.T) {

@@ -28,7 +28,7 @@ const AnotherInvite = "Use another invite"
 const (
 	ApartMembers = "Recently online, but out of reach: {{.Names}}."
 	ApartGuest   = "Somebody has tried to join, but cannot be reached."
-	ApartInviter = "The computer that can let you in cannot be reached."
+	ApartInviter = "Nobody who can let you in can be reached. Their computers may be off."
 )
 
 // Why they are out of reach.

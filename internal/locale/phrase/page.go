@@ -15,6 +15,7 @@ const (
 	PageLater         = "This is sent as soon as there is a connection."
 	PageOutboxFull    = "Too many messages are waiting to be sent. Try again after they have been sent."
 	PageHost          = "On the computer of {{.Name}}"
+	PageBehind        = "This computer does not have the newest messages yet. They return once it has been online with another member."
 	PageThrough       = "You write through the computer of {{.Name}}."
 	PageYouAre        = "You are {{.Name}}."
 	PageRename        = "Change your name"

@@ -167,7 +167,7 @@ const (
 	DemoteUndoes        = "What {{.Name}} did as an admin is undone, unless this computer has already heard of it. A deleted message returns, except on computers that have already erased it."
 	DemoteInvites       = "Invites that {{.Name}} made stop working."
 	RemoveTitle         = "Remove {{.Name}}?"
-	RemoveSure          = "{{.Name}} will no longer get messages from “{{.Room}}” or write there. All invites stop working, too. Members who are offline follow this only once they learn of it. What {{.Name}} writes before learning of it may still arrive."
+	RemoveSure          = "{{.Name}} will no longer get messages from “{{.Room}}” or write there. All invite links stop working too, but codes for phones stay valid. Members who are offline follow this only once they learn of it. What {{.Name}} writes before learning of it may still arrive."
 	RemoveStopsOrder    = "As far as this computer knows, the order of messages depends on {{.Name}}’s computer, which is offline. After the removal, new messages still arrive, but get no final position until that computer is online once more, or whoever began the conversation repairs the order."
 	Fingerprint         = "Computer’s code"
 	FingerprintWhy      = "No other computer has this code."

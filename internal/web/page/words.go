@@ -161,6 +161,7 @@ var commonWords = map[string]string{
 	"PageRead":          phrase.PageRead,
 	"PageRename":        phrase.PageRename,
 	"PageScan":          phrase.PageScan,
+	"PageBehind":        phrase.PageBehind,
 	"PageThrough":       phrase.PageThrough,
 	"PageUnsend":        phrase.PageUnsend,
 	"PageWaits":         phrase.PageWaits,

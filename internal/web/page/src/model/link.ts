@@ -16,7 +16,7 @@ import { notifying, showNotification } from "./notify";
 import { allTaken, dropAll, loadOutbox, sending, unsent } from "./outbox";
 import { common, saved, savedInTab } from "./saved";
 import { reason, standalone, state, toast, touch, update } from "./state";
-import { applyView, setHead } from "./view";
+import { applyView, expectOtherServer, setHead } from "./view";
 
 /** After this long without data, the page fails over if it has another server, and a projector hides its QR code. */
 const silentMs = 3300;
@@ -342,6 +342,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
       changed = channel.server.key !== last.key;
       enter(channel, frame.entered, host);
     } else if (frame.view) {
+      if (changed) expectOtherServer();
       applyView(frame.view);
       if (changed) toast(t("PageThrough", { Name: state.head.host || host }));
       changed = false;
@@ -447,7 +448,8 @@ function enter(channel: Channel, entered: Entered, host: string) {
  */
 async function moveOver(channel: Channel) {
   let text = state.text; // a draft moves too, once it has stopped changing
-  const calm = () => state.online && allTaken() && state.text === text && !(state.about || state.sheet || state.at || wanted);
+  const isBusy = () => !!(state.about || state.sheet || state.at || wanted);
+  const calm = () => state.online && allTaken() && state.text === text && !isBusy() && !state.lackedKey; // a move loses the notice
   const isOwnOnline = (server: Server) => idOf(server) === idOf(own) && !server.mailbox && !server.offline;
   const listed = () => saved.get<Server[]>("others")?.some(isOwnOnline);
   for (let reachable = false; ; ) {

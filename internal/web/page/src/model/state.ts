@@ -60,6 +60,8 @@ export interface State {
   at?: string;
   /** The list is jumping to the newest message, which is not loaded yet. */
   seeksEnd?: boolean;
+  /** The key of the newest message that the page has shown, while the server that it has switched to lacks that message. */
+  lackedKey?: string;
   /** With `Door.mine` on a narrow screen: show the conversation list instead of the open conversation. */
   listing: boolean;
   /** The conversation list is filtered. The filter outlasts the list, which a narrow screen removes while a conversation is open. */

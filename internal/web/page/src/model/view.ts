@@ -16,10 +16,14 @@ const maxNews = 5;
 const newsMs = 4000;
 const retryMs = 1000;
 let newsTimer = 0;
+/** The key of the newest message that the previous server has shown, until the next server has sent its rows. */
+let expectedKey: string | undefined;
 
 export function setHead(head: Head): void {
   if (head.room !== state.head.room) {
-    update({ text: savedText(head.room), about: undefined, at: undefined, seeksEnd: false, rows: [], docked: [] });
+    update({ text: savedText(head.room), about: undefined, at: undefined, seeksEnd: false });
+    update({ rows: [], docked: [], lackedKey: undefined });
+    expectedKey = undefined;
     saved.set("room", head.room);
   }
   if (!head.room) update({ listing: true });
@@ -45,6 +49,28 @@ export function applyView(view: View): void {
   }
 }
 
+/** Notes that the next rows come from another server, which may not have met the previous one recently. */
+export function expectOtherServer(): void {
+  const { newer, timer } = state.head; // a message with a timer may have disappeared
+  if (!newer && !timer) expectedKey ??= state.lackedKey ?? messageKeys(state.rows).pop();
+}
+
+const messageKeys = (rows: Row[]) => rows.flatMap((row) => (row.kind === "message" ? row.key : []));
+
+/** Updates `state.lackedKey` after the rows have changed. */
+function checkLacked(before: Row[], rows: Row[]) {
+  const keys = messageKeys(rows);
+  if (expectedKey) {
+    if (rows.length === 0) return; // the room is still loading
+    update({ lackedKey: keys.includes(expectedKey) || state.head.newer ? undefined : expectedKey });
+    expectedKey = undefined;
+  } else if (state.lackedKey) {
+    const earlier = messageKeys(before);
+    const mayBeAbove = earlier.length > 0 && !earlier.some((key) => keys.includes(key));
+    if (keys.includes(state.lackedKey) || mayBeAbove) update({ lackedKey: undefined });
+  }
+}
+
 /** Ends the choice and applies the updates that were held back. They share one render, so no other room is drawn. */
 function applyHeld({ room, base, held }: Choice) {
   const { listing, text, about } = state;
@@ -64,6 +90,7 @@ function applyChanges(view: View) {
     const rows = view.rows.flatMap((row) => (Array.isArray(row) ? before.slice(row[0], row[0] + row[1]) : row));
     if (state.online && head.room === state.head.room && !head.newer && !state.head.newer) announce(before, rows);
     update({ rows });
+    checkLacked(before, rows);
     if (state.about && hasVanished(state.about.row.key, before)) loseOriginal();
   }
   if (view.docked)

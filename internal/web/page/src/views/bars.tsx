@@ -21,7 +21,8 @@ export function Bars({ room }: { room: string }) {
   const { head, docked } = state;
   const { claim, pins = [] } = head;
   const newcomer = head.newcomers?.[0];
-  const notice = state.online ? head.banner : state.expired ? "" : state.notice;
+  const banner = state.lackedKey ? t("PageBehind") : head.banner;
+  const notice = state.online ? banner : state.expired ? "" : state.notice;
   const votes = openVotes().map(({ id }) => id);
   const canMove = state.online && !state.mailboxAway && !!anywhere();
   const offersMailbox = canMove && !state.door?.mine && !saved.get("answeredAnywhere");
