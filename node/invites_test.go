@@ -255,3 +255,21 @@ func TestInviteLimitsAddressesAndCoversEachNetworkScope(t *testing.T) {
 		t.Errorf("names %d members, this node first: %t", len(l.Peers), l.Peers[0].Device == nodes[4].device())
 	}
 }
+
+func TestOldLinkDoesNotBringBackTheRoomsOldName(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		id, link := bob.state(lobby).ID, ana.invite(chat.InviteOptions{})
+		ana.succeeds(ana.RenameRoom(t.Context(), id, "choir"))
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.RemoveMember(t.Context(), id, "Bob"))
+		time.Sleep(meetingTime)
+		must(bob.JoinRoom(t.Context(), link))(t)
+		time.Sleep(meetingTime)
+		if name := bob.state(id).Name; name != "choir" {
+			t.Errorf("the room is called %q", name)
+		}
+	})
+}

@@ -300,3 +300,28 @@ func TestRemovedDeviceIsToldByAMemberWhomItKnowsAsGone(t *testing.T) {
 		cid.wantState(chat.Joined, chat.WaitRemoved)
 	})
 }
+
+func TestNewcomerApprovedByAnUnlinkedDeviceIsNotToldThatItWasRemoved(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop, bob)
+		rule(chat.RuleAsk, true, desk, laptop, bob)
+		link := desk.invite(chat.InviteOptions{})
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop, bob)
+		desk.workAlone(func() { desk.succeeds(desk.RemoveDevice(t.Context(), "laptop")) })
+		switchOn(laptop, bob)
+		carla, _ := knocks(t, "n3", link)
+		laptop.untilNewcomers(1)
+		laptop.acceptsCarla()
+		carla.untilState(lobby, chat.Joined)
+		time.Sleep(meetingTime)
+		switchOff(carla, laptop, bob)
+		meetBriefly(desk, bob)
+
+		switchOn(carla, bob)
+		time.Sleep(meetingTime)
+		carla.wantState(chat.Joined, chat.WaitUnaccepted)
+	})
+}

@@ -67,6 +67,31 @@ func TestUnnamedMemberTakesARequestAndItsWithdrawalAtOnce(t *testing.T) {
 	})
 }
 
+func TestGuestThatWasAdmittedAfterWithdrawingLeavesThroughAnUnnamedMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := party(t, "Ana")[0]
+		link := ana.invite(chat.InviteOptions{})
+		bob := start(t, loopback(t, "Bob"))
+		bob.join(link)
+		rule(chat.RuleAsk, true, ana, bob)
+		ana.stop()
+		cid := asksThrough(t, "Cid", bob, link)
+		bob.stop()
+		cid.succeeds(cid.LeaveRoom(t.Context(), lobby))
+		cid.stop()
+		switchOn(ana, bob)
+		ana.untilNewcomers(1)
+		ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "Cid"))
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+
+		switchOn(cid, bob)
+		time.Sleep(meetingTime)
+		bob.wantMembers(2)
+	})
+}
+
 func TestUnnamedMemberSaysThatAnInviteIsUsedUp(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -79,7 +79,7 @@ func (p RemotePhones) RoomState(lang locale.Language, r *chat.Room) string {
 		return privateState(lang, r)
 	case !MayWrite(r):
 		return lang.Tr(phrase.Removed)
-	case OthersOnline(r):
+	case OthersOnline(r) || p.online > 0: // a linked computer may serve the phones
 		online, phones := phrase.Online, min(r.PhonesHere+p.online, max(r.Phones, r.PhonesHere))
 		if r.Phones > phones && !p.complete {
 			online = phrase.MeetAtLeast

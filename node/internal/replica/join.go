@@ -104,6 +104,9 @@ func (j *joining) joinWith(l invite.Link) error {
 	if !asking {
 		j.setKept(false)
 	}
+	if j.View().Entries > 0 { // the link may be older than the history's name
+		l.Name = j.state.meta.Name
+	}
 	j.state.meta = Unjoined(l, j.state.meta.Mode)
 	err := j.saveMeta()
 	j.views.publish()

@@ -62,8 +62,8 @@ func isAdmitted(g *dag.Graph, d ordering.DeviceKey) bool {
 }
 
 // noteRejection records a rejection if the verified run v, which a member has pushed, removes or demotes one of the
-// devices through which this device was admitted. It reports whether v must stay out of the graph. A demotion would end
-// this device's membership there, and the user could not write until the next admission.
+// devices through which this device was admitted. It reports whether v must stay out of the graph. Where the Admit needed an
+// administrator, v would end this device's membership there, and the user could not write until the next admission.
 func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) (keepOut bool) {
 	e := v.Run().First()
 	admitter, revokes := e.Excludes()
@@ -88,7 +88,8 @@ func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) 
 	if isRejected && removesOwner {
 		return s.learnRemoval(v)
 	}
-	return demotes && isRejected
+	voidsAdmit := demotes || g.HasRule(ordering.Ask)
+	return voidsAdmit && isRejected
 }
 
 // removedAdmitter returns the removed or demoted device because of which the members reject this device, or the zero key.
