@@ -22,6 +22,8 @@ const (
 	catchUpTime = 30 * time.Second
 	// maxPeerError is how wrong the peers may have been, when a later date is taken for a correction towards theirs.
 	maxPeerError = 3 * 24 * time.Hour
+	// minCorrectionRatio is how many times larger than its remaining error a jump must be to count as a correction anyway.
+	minCorrectionRatio = 10
 	// maxRounding is the maximum delay by which the ends of timers are batched.
 	maxRounding = time.Minute
 )
@@ -105,7 +107,7 @@ func (o Offsets) afterJump(date, expected int64, isWrong bool) Offsets {
 			// The peers' clocks may have been somewhat wrong too, or the date was corrected only in part. The
 			// corrected date then seems to lie in the past.
 			behind, ahead := expected-(date+o.Corrected), date+o.Offset-expected
-			isPlausible := isWrong || behind < maxPeerError.Milliseconds()
+			isPlausible := isWrong || behind < max(maxPeerError.Milliseconds(), ahead/minCorrectionRatio)
 			if behind > 0 && behind < ahead && isPlausible {
 				o.Offset = expected - date
 			}

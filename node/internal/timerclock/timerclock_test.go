@@ -24,6 +24,7 @@ func TestElapsedTimeAcrossRestartsToleratesWrongSystemDate(t *testing.T) {
 		"behind, alone":                              {{-year, nil, 0}, {0, nil, 2 * day}, {0, nil, day}},
 		"behind twice":                               {{-year, nil, 0}, {-2 * year, nil, 0}, {0, nil, 3 * day}},
 		"behind, with a peer":                        {{-year, right, day}, {0, nil, day}},
+		"behind, and then only five days behind":     {{0, nil, day}, {0, nil, day}, {0, nil, day}, {0, nil, day}, {-year, right, day}, {-5 * day, nil, 0}},
 		"slightly behind":                            {{-time.Hour, right, day - time.Hour}, {0, nil, day + time.Hour}},
 		"ahead, alone":                               {{year, nil, year + day}, {0, nil, 0}, {0, nil, day}},
 		"ahead, with a peer":                         {{year, right, year + day}, {0, nil, day}},
