@@ -271,10 +271,14 @@ func (l *leader) handleLateReport(from ordering.Origin, members uint16) {
 	e := l.list.Epoch()
 	switch {
 	case slices.Contains(l.voters(), from):
+		known := len(l.reportedLate)
 		for i, v := range e.View {
 			if members&(1<<i) != 0 && v != l.cfg.Self && !slices.Contains(l.reportedLate, v) {
 				l.reportedLate = append(l.reportedLate, v)
 			}
+		}
+		if len(l.reportedLate) == known { // if the view cannot change, repeated reports must not keep the leader ticking
+			return
 		}
 	case l.now.Sub(l.endedAt) < endPause:
 		return

@@ -61,6 +61,13 @@ var patches = []struct {
 		scene: "p11_split_without_another_order",
 	},
 	{
+		bug:   "L10: a repeated report of a late member wakes the leader",
+		file:  "room/planning.go",
+		right: "len(l.reportedLate) == known",
+		wrong: "known < 0",
+		scene: "b13_former_and_restored_voter",
+	},
+	{
 		bug:   "P5: an earlier instance of a device is sent records",
 		file:  "room/catchup.go",
 		right: "isLive := f.peers.live[v.Device] == v",

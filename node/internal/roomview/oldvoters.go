@@ -120,9 +120,12 @@ func (v *View) PossibleVoters() (absent []ordering.Origin) {
 // connected and still be unable to help (B13).
 func (v *View) NeedsFormerVoters() bool {
 	isFormer := func(voter ordering.Origin) bool { return v.Former(voter.Device) }
-	isMember := func(o ordering.Origin) bool { return v.Member[o.Device] }
-	// Former members get no entries, so nobody adopts a message while the view has only them (L8).
-	isStranded := v.Order.Tentative > 0 && v.Mode() == ordering.Lamport && !slices.ContainsFunc(v.Order.View, isMember)
+	mayAdopt := func(o ordering.Origin) bool {
+		isGone := slices.Contains(v.Order.Voters, o) && v.isOldInstance(o)
+		return v.Member[o.Device] && !isGone
+	}
+	// Former members and old instances get no entries, so nobody adopts a message while the view has only them (L8).
+	isStranded := v.Order.Tentative > 0 && v.Mode() == ordering.Lamport && !slices.ContainsFunc(v.Order.View, mayAdopt)
 	// Former voters may be unable to elect anybody: one of them may have the longest log, and they do not connect to each other.
 	waitsForLeader := v.Order.Tentative > 0 && v.Order.Leader == ordering.Origin{}
 	waits := len(v.Order.WaitingFor) > 0 || isStranded || waitsForLeader

@@ -263,6 +263,22 @@ func TestOrderWithoutALeaderNeedsItsFormerVotersAlthoughTheyAreConnected(t *test
 	}
 }
 
+func TestViewOfFormerMembersAndOldInstancesNeedsARecovery(t *testing.T) {
+	v := oneOf(3, 0)
+	former := ordering.Origin{Device: ordering.DeviceKey{9}}
+	old := ordering.Origin{Device: ordering.DeviceKey{1}}
+	restored := ordering.Origin{Device: old.Device, Instance: ordering.Instance{2}}
+	v.Members = append(v.Members, dag.Member{Device: former.Device, Former: true})
+	v.Order.Mode, v.Order.Leader, v.Order.Tentative = ordering.Lamport, v.Origin, 1
+	v.Order.Voters = []ordering.Origin{v.Origin, former, old}
+	v.Order.View = []ordering.Origin{former, old}
+	v.Order.Lost = v.Order.View
+	v.Order.Replicas = []core.Replica{{Origin: restored}}
+	if !v.NeedsFormerVoters() {
+		t.Error("the room waits for nobody")
+	}
+}
+
 func TestReplicaWithOutdatedVotersWaitsForAllAbsentMembers(t *testing.T) {
 	v := oneOf(4, 0)
 	v.Online = []ordering.DeviceKey{{1}}
