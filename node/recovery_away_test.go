@@ -105,6 +105,35 @@ func TestRecoveryTravelsThroughAMember(t *testing.T) {
 	})
 }
 
+func TestPollIsCountedAgainWhenARecoveryReplacesTheOrder(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		id := ana.openCard(lunch())
+		time.Sleep(time.Minute)
+		ana.stop()
+		for range 10 {
+			bob.tell("so that the vote gets a high index")
+		}
+		bob.vote(id, 2)
+		time.Sleep(meetingTime)
+		switchOff(bob, cid)
+		ana.workAlone(func() {
+			ana.vote(id, 1)
+			time.Sleep(time.Minute)
+			ana.succeeds(ana.RecoverRoom(t.Context(), lobby))
+			ana.succeeds(ana.move(id, chat.Move{Do: chat.DoClose}))
+			ana.untilResult(id, 1, 0)
+		})
+		switchOn(bob)
+		bob.card(id)
+		switchOn(ana)
+		time.Sleep(2 * time.Minute)
+		bob.untilResult(id, 1, 0)
+	})
+}
+
 // letsIn starts a stopped node, lets a new one join the lobby through it, and stops both.
 func (r *rig) letsIn(name string) *rig {
 	switchOn(r)

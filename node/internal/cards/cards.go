@@ -137,7 +137,7 @@ func (k *Manager) reader(ctx context.Context, r *replica.Room, username string) 
 func (k *Manager) withRoomCards(ctx context.Context, r *replica.Room, f func(*roomCards) error) error {
 	k.mu.Lock()
 	t := k.tables[r.ID]
-	if t == nil || t.room != r {
+	if origin := r.View().Origin; t == nil || t.room != r || t.origin != origin {
 		for id, other := range k.tables {
 			if !other.room.IsArchive() && k.rooms.Room(id) == nil {
 				delete(k.tables, id)
@@ -145,6 +145,7 @@ func (k *Manager) withRoomCards(ctx context.Context, r *replica.Room, f func(*ro
 		}
 		t = &roomCards{
 			room:    r,
+			origin:  origin,
 			store:   k.host.Store,
 			history: k.history,
 			turn:    make(chan struct{}, 1),

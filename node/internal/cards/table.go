@@ -23,6 +23,7 @@ const maxFramingMoves = 2 * chat.MaxCards
 // roomCards caches the cards of one room. The channel turn acts as its mutex.
 type roomCards struct {
 	room    *replica.Room
+	origin  ordering.Origin // changes when the room starts over, which can give final moves other positions (P11)
 	store   *storage.Store
 	history *history.History
 	turn    chan struct{}
