@@ -298,7 +298,7 @@ func TestDeviceThatAMemberLinksUnawareOfApprovalCausesNoWarning(t *testing.T) {
 		ana, bob := nodes[0], nodes[1]
 		ana.workAlone(func() { ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true)) })
 		switchOn(bob)
-		bob.linkNew("laptop")
+		laptop := bob.linkNew("laptop")
 		switchOn(ana)
 		time.Sleep(meetingTime)
 		if len(ana.inner().View().Strays) != 1 {
@@ -306,6 +306,12 @@ func TestDeviceThatAMemberLinksUnawareOfApprovalCausesNoWarning(t *testing.T) {
 		}
 		if name, isWarned := ana.warned(chat.WarnStray); isWarned {
 			t.Errorf("Ana is warned of %s", name)
+		}
+		laptop.stop()
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		if name, isWarned := ana.warned(chat.WarnStray); isWarned {
+			t.Errorf("after Bob has left on his other computer, Ana is warned of %s", name)
 		}
 	})
 }

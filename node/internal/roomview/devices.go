@@ -189,6 +189,18 @@ func (v *View) HasDeparted(d ordering.DeviceKey) bool {
 	return hasLeft
 }
 
+// GivenUpDevicesWith returns the former devices of d's owner that have left or were unlinked.
+func (v *View) GivenUpDevicesWith(d ordering.DeviceKey) (devices []ordering.DeviceKey) {
+	owner, known := v.Authors.Owner(d)
+	for _, m := range v.Members {
+		isGivenUp := m.Former && (!m.Removed || m.Unlinked)
+		if known && isGivenUp && v.Authors.IsOwnDevice(m.Device, owner.Person) {
+			devices = append(devices, m.Device)
+		}
+	}
+	return devices
+}
+
 // IsFormerOwnDevice reports whether d is another device of this device's person that is no longer a member.
 func (v *View) IsFormerOwnDevice(d ordering.DeviceKey) bool {
 	own, known := v.Authors.Owner(v.Origin.Device)

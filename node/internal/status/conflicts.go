@@ -45,14 +45,15 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 }
 
 // strays returns the members whose admission is in doubt. It leaves out the devices of the user, of verified people, and
-// of people who also have a device that is not in doubt.
+// of people who also have a device that is not in doubt, or had one until they left or unlinked it.
 func (rp *Reporter) strays(ctx context.Context, v *roomview.View) (strays []ordering.Origin) {
 	doubtful := slices.Concat(v.LateStrays, v.Unwanted)
 	isVerified := func(a storage.Author) bool { return rp.people.IsVerified(ctx, a.Person) }
 	isUndoubted := func(d ordering.DeviceKey) bool { return !slices.Contains(doubtful, d) }
 	for _, d := range doubtful {
 		isOwn := d == v.Origin.Device || rp.people.Linked.Has(d)
-		isOfMember := !slices.Contains(v.Unwanted, d) && slices.ContainsFunc(v.DevicesWith(d), isUndoubted)
+		devices := slices.Concat(v.DevicesWith(d), v.GivenUpDevicesWith(d))
+		isOfMember := !slices.Contains(v.Unwanted, d) && slices.ContainsFunc(devices, isUndoubted)
 		isTrusted := isOwn || isOfMember || slices.ContainsFunc(v.Authors[d], isVerified)
 		_, isUninvited := v.Uninvited[d]
 		if !isTrusted && !isUninvited && !slices.Contains(strays, ordering.Origin{Device: d}) {
