@@ -418,7 +418,8 @@ func (v *View) ShouldProgress() bool {
 		return false
 	}
 	ordersDiffer := v.Order.Diverged > 0 || v.Order.Split
-	if ordersDiffer || v.Room.Waiting.Restored || v.lacksWitnesses() {
+	needsOldVoters := v.Room.Waiting.Restored || len(v.oldVoters()) > 0 // the status of an unanswered request does not say so
+	if ordersDiffer || needsOldVoters || v.lacksWitnesses() {
 		return false
 	}
 	// A replica that is no voter learns the current voters from the leader. Without a leader its list of voters may be
