@@ -291,6 +291,22 @@ func TestLinkedDeviceThatAwaitsApprovalIsNoNamesake(t *testing.T) {
 	})
 }
 
+func TestUnlinkingADeviceEndsItsRequestToJoin(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := strict(t)
+		laptop := start(t, loopback(t, "laptop"))
+		laptop.succeeds(laptop.LinkDevice(t.Context(), must(bob.LinkCode(t.Context(), ""))(t)))
+		ana.untilNewcomers(1)
+		laptop.stop()
+		bob.succeeds(bob.RemoveDevice(t.Context(), "laptop"))
+		time.Sleep(meetingTime)
+		if got := ana.state(lobby).Newcomers; len(got) > 0 {
+			t.Errorf("Ana is still asked to let in %+v", got)
+		}
+	})
+}
+
 func TestDeviceThatAMemberLinksUnawareOfApprovalCausesNoWarning(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"crypto/ed25519"
 	"crypto/rand"
 	"crypto/subtle"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -320,11 +321,12 @@ func (ds *Devices) RemoveDevice(ctx context.Context, device string) error {
 	if err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Remove(found[0].Key, now) }); err != nil {
 		return err
 	}
+	revokeErr := ds.endRequestsOf(ctx, found[0].Key)
 	if _, given := ds.Book().Consent(found[0].Key, ds.host.Device); !given {
 		return chat.Errorf(chat.CodeForbidden,
 			"%s has been unlinked, but is still in your rooms, because it has never connected to this device.",
 			naming.Shown(found[0].Name, "?")).
 			WithHint("Start the device that linked it, or ask an administrator to remove it.")
 	}
-	return ds.expelRemoved(ctx)
+	return errors.Join(revokeErr, ds.expelRemoved(ctx))
 }

@@ -34,6 +34,17 @@ func (ds *Devices) expelRemoved(ctx context.Context) (errs error) {
 	return errs
 }
 
+// endRequestsOf keeps an unlinked device out of the groups in which it may still await approval. Other linked devices that wait
+// there ask for a new invite.
+func (ds *Devices) endRequestsOf(ctx context.Context, unlinked ordering.DeviceKey) (errs error) {
+	for _, r := range ds.groups() {
+		if v := r.View(); v.Inside() && !v.Member[unlinked] {
+			errs = errors.Join(errs, invites.Of(r).RevokeLinkedDeviceInvites(ctx))
+		}
+	}
+	return errs
+}
+
 // claimAbsent tells each room about the linked devices among its members that are off and have never named their owner.
 // Another member or an earlier version has admitted those, because this device claims the ones that it admits.
 func (ds *Devices) claimAbsent(ctx context.Context) (errs error) {

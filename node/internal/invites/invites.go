@@ -90,6 +90,27 @@ func (r Manager) admitLinkedDevice(ctx context.Context, d ordering.DeviceKey, na
 	return r.WriteAndWait(ctx, says...)
 }
 
+// RevokeLinkedDeviceInvites revokes the unused invites that this device has made for linked devices. That also ends the requests
+// that were made with them. Unlike those of other invites, their secrets are not stored.
+func (r Manager) RevokeLinkedDeviceInvites(ctx context.Context) error {
+	_, secrets, err := r.Invites(ctx)
+	if err != nil {
+		return err
+	}
+	// A request outlives its invite, so expired invites count too.
+	open, err := replica.Inspect(ctx, r.Room, func(c *core.Core) []dag.Invite { return c.Graph().Invites() })
+	var revocations []*replica.PendingEntry
+	for _, i := range open {
+		if _, hasSecret := secrets[i.Key]; i.By == r.Host.Device && i.Uses == 1 && !hasSecret {
+			revocations = append(revocations, replica.PlainEntry(ordering.KindRevoke, ordering.Revoke{Key: i.Key}.Encode(), nil))
+		}
+	}
+	if len(revocations) == 0 {
+		return err
+	}
+	return r.WriteAndWait(ctx, revocations...)
+}
+
 // AbsentLinkedDevices returns the linked devices that are off and were never in the room. It leaves out a device that has
 // not consented to its removal by this one, because such a device could not be claimed.
 func (r Manager) AbsentLinkedDevices() []devicebook.Device {
