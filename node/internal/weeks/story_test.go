@@ -112,6 +112,9 @@ func TestASeedDeterminesItsStory(t *testing.T) {
 
 func TestStoriesUseEveryAction(t *testing.T) {
 	used := set[string]{}
+	for _, step := range parseStory(t, readFile(t, "testdata/rota-link-names-no-online-member.story")) {
+		used[step.verb] = true // no planner shares a link
+	}
 	for seed := range uint64(50) {
 		for _, step := range slices.Concat(plan(seed), planRota(seed), smallRotas(0)[0].story(1)) {
 			used[step.verb] = true
