@@ -183,7 +183,7 @@ var patches = []struct {
 		bug:   "P11: a leader keeps a learner on the other side of a split",
 		file:  "room/split.go",
 		right: "return differs || hasOtherRecords || s.Diverged",
-		wrong: "return differs && false",
+		wrong: "return (differs || hasOtherRecords) && false",
 		scene: "p11_split_at_rest",
 	},
 	{
