@@ -62,25 +62,11 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 			Host:    v.TitleOf(s.host.Device),
 			Mailbox: true,
 		})
-		for _, x := range servers {
-			list = append(list, chat.PageServer{
-				Origin:  origin,
-				Key:     encodeKeyName(x.page.Key),
-				Host:    v.TitleOf(x.device),
-				Mailbox: true,
-			})
-		}
+		list = append(list, mailboxRoutes(v, origin, servers)...)
 	}
 	list = append(list, s.directRoutes(v, servers)...)
 	for _, origin := range origins {
-		for _, x := range absent {
-			list = append(list, chat.PageServer{
-				Origin:  origin,
-				Key:     encodeKeyName(x.page.Key),
-				Host:    v.TitleOf(x.device),
-				Mailbox: true,
-			})
-		}
+		list = append(list, mailboxRoutes(v, origin, absent)...)
 	}
 	return list
 }
@@ -99,6 +85,19 @@ func (s *Service) OfflineServers(ctx context.Context, ref string) []chat.PageSer
 	}
 	s.table.mu.Unlock()
 	return s.directRoutes(v, absent)
+}
+
+// mailboxRoutes returns a route to each server through the mailbox at origin.
+func mailboxRoutes(v *roomview.View, origin string, servers []server) (list []chat.PageServer) {
+	for _, x := range servers {
+		list = append(list, chat.PageServer{
+			Origin:  origin,
+			Key:     encodeKeyName(x.page.Key),
+			Host:    v.TitleOf(x.device),
+			Mailbox: true,
+		})
+	}
+	return list
 }
 
 // directRoutes returns a route to each server that has a URL, or an address on a local network.

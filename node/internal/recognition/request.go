@@ -96,7 +96,8 @@ func (req *request) crypt(key replica.IntroductionKey, text []byte) []byte {
 	return result
 }
 
-// derive includes both devices, so that a request can be neither reflected nor replayed to a third.
+// derive returns the key for one purpose. The key depends on both devices, so that a request can be neither sent back to
+// its sender nor replayed to a third device.
 func (req *request) derive(key replica.IntroductionKey, purpose string) []byte {
 	mac := hmac.New(sha256.New, key[:])
 	mac.Write([]byte(purpose + "\x00"))

@@ -147,7 +147,8 @@ func (r *Room) mayBeIntroduction(run ordering.Run) bool {
 	_, admits := run.First().Includes()
 	decision, _ := entrytext.DecisionIn(run.First())
 	appoints := decision.Deed == ordering.Appoint
-	return len(run.Entries) == 1 && run.First().Room == r.ID && (admits || appoints)
+	isOneEntryOfRoom := len(run.Entries) == 1 && run.First().Room == r.ID
+	return isOneEntryOfRoom && (admits || appoints)
 }
 
 // voucher identifies the entry that admitted or appointed a device, and the entry's author.

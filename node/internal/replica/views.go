@@ -206,7 +206,8 @@ func reachesOtherPeers(old, v *roomview.View) bool {
 	hasNewcomer := len(v.Member) > len(old.Member) // a file may now be worth carrying
 	hearsMore := len(v.Heard) > len(old.Heard)
 	mayAskRemoved := len(v.RemovedPeers) > 0 && len(v.Member) < len(old.Member) // an author may have left
-	return !sameSources || hasNewcomer || hearsMore || mayAskRemoved || v.Inside() != old.Inside()
+	hasOtherSources := !sameSources || hearsMore || mayAskRemoved
+	return hasOtherSources || hasNewcomer || v.Inside() != old.Inside()
 }
 
 // peersChanged notifies the rest of the node that other peers are reachable.

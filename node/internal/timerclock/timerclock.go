@@ -22,7 +22,8 @@ const (
 	catchUpTime = 30 * time.Second
 	// maxPeerError is how wrong the peers may have been, when a later date is taken for a correction towards theirs.
 	maxPeerError = 3 * 24 * time.Hour
-	// minCorrectionRatio is how many times larger than its remaining error a jump must be to count as a correction anyway.
+	// minCorrectionRatio lets a slow date that jumps forward count as corrected even if it is still slow by more than
+	// maxPeerError. The jump must be this many times larger than the remaining error.
 	minCorrectionRatio = 10
 	// maxRounding is the maximum delay by which the ends of timers are batched.
 	maxRounding = time.Minute
