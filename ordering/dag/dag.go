@@ -81,6 +81,17 @@ func (g *Graph) AcceptNamed(refs []ordering.Ref) []Accepted {
 	return g.acceptReleased(nil)
 }
 
+// AcceptAdmitted makes the graph accept the entries up to heads even if their authors were removed, because the member that
+// admitted this replica has accepted them (H6). It returns the parked runs that this unblocked.
+func (g *Graph) AcceptAdmitted(heads ordering.Vector) []Accepted {
+	g.admitter = heads
+	g.reviewParked()
+	return g.acceptReleased(nil)
+}
+
+// admitterHas reports whether the member that admitted this replica has entries of o that the graph lacks.
+func (g *Graph) admitterHas(o ordering.Origin) bool { return g.have[o] < g.admitter[o] }
+
 // acceptOne accepts, parks or refuses one run.
 func (g *Graph) acceptOne(p *parked) ([]Accepted, *ordering.Refusal) {
 	from, v := p.from, p.run
@@ -112,8 +123,8 @@ func (g *Graph) acceptOne(p *parked) ([]Accepted, *ordering.Refusal) {
 	if err := g.checkPast(run, skip); err != nil {
 		return nil, err
 	}
-	// An entry of a removed device is accepted only if another member depends on it (H6).
-	if first.Kind != ordering.KindGenesis && !g.IsMember(o.Device) && !needed {
+	// An entry of a removed device is accepted only if another member depends on it, or the admitter has it (H6).
+	if first.Kind != ordering.KindGenesis && !g.IsMember(o.Device) && !needed && !g.admitterHas(o) {
 		return nil, g.park(from, v, nil, false)
 	}
 	var root ordering.Hash

@@ -26,6 +26,7 @@ type Graph struct {
 	load     load                        // size of all parked runs
 	loadOf   map[ordering.DeviceKey]load // size of the parked runs per sender
 	refused  map[ordering.Reason]uint64
+	admitter ordering.Vector // what the member that admitted this replica had accepted
 }
 
 type vertex struct {

@@ -211,7 +211,7 @@ func (g *Graph) reviewParked() {
 	var refs []ordering.Ref
 	for _, last := range g.parkedRefs() {
 		p := g.parked[last.Hash]
-		if !p.needed && !g.IsMember(last.Origin.Device) {
+		if !p.needed && !g.IsMember(last.Origin.Device) && !g.admitterHas(last.Origin) {
 			continue
 		}
 		if len(p.missing) == 0 {

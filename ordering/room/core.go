@@ -325,6 +325,15 @@ func (c *Core) Salvage(now time.Time, run ordering.Verified) error {
 	return err
 }
 
+// Admitted passes the heads of the member that admitted this device. The replica accepts the entries up to them, even if
+// their authors were removed and nothing links to them (H6). Call it again after a restart, until the join is complete.
+func (c *Core) Admitted(now time.Time, heads ordering.Vector) {
+	c.now = now
+	accepted := c.graph.AcceptAdmitted(heads)
+	c.exchange.accepted(accepted, false)
+	c.enqueue(accepted)
+}
+
 // Pulled handles a run received in response to a Fetch.
 func (c *Core) Pulled(now time.Time, from ordering.DeviceKey, run ordering.Verified) error {
 	return c.accept(now, from, run, false)

@@ -27,6 +27,8 @@ func (n *node) admit(joiner *node) {
 
 // admitWithInvite makes n admit joiner with the given invite, whether or not that is valid.
 func (n *node) admitWithInvite(key ordering.InviteKey, joiner *node) {
+	joiner.admitter = n
+	joiner.admitterHeads = n.core.Graph().Have().Clone()
 	n.post("admit", room.Draft{
 		Kind: ordering.KindAdmit,
 		Body: ordering.Admit{Device: joiner.self.Device, Invite: key, Name: joiner.name()}.Encode(),

@@ -32,6 +32,10 @@ type node struct {
 	rng        *rand.Rand
 	beatOffset time.Duration // offset of its heartbeat schedule
 
+	// Its last admission.
+	admitter      *node
+	admitterHeads ordering.Vector // what the admitter had; the core gets it at the next start
+
 	// The process.
 	state          state
 	core           *room.Core    // nil if the process is down or a commit has failed
@@ -204,7 +208,8 @@ func (n *node) updatePeers() {
 }
 
 // connectsTo reports whether n accepts connections with peer. It does if peer is a member or a former member with
-// a seat, or if n has no member list yet. A new instance of the creator initially lists only itself.
+// a seat, if n has no member list yet, or if n still fetches the history from peer, which admitted it. A new instance of
+// the creator initially lists only itself.
 func (n *node) connectsTo(peer *node) bool {
 	if n.core == nil {
 		return true
@@ -212,6 +217,9 @@ func (n *node) connectsTo(peer *node) bool {
 	members := n.core.Graph().MemberCount()
 	isRenewedCreator := n.creator && n.instance > 0
 	if members == 0 || (isRenewedCreator && members == 1) {
+		return true
+	}
+	if peer == n.admitter && !n.seesAsFormer(peer) && !n.core.Graph().Sync().Covers(n.admitterHeads) {
 		return true
 	}
 	return n.core.Graph().Keeps(peer.self.Device) || n.seatedFormerMembers()&(1<<peer.i) != 0

@@ -54,6 +54,13 @@ var patches = []struct {
 		scene: "h06_guest_without_majority",
 	},
 	{
+		bug:   "H6: a newcomer holds back what its admitter has accepted",
+		file:  "dag/dag.go",
+		right: "return g.have[o] < g.admitter[o]",
+		wrong: "return false",
+		scene: "h06_guest_of_a_guest",
+	},
+	{
 		bug:   "P11: only different order hashes show a split",
 		file:  "room/split.go",
 		right: "hasOtherRecords := s.LastTerm > 0",

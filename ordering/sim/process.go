@@ -88,6 +88,7 @@ func (n *node) reload() {
 		n.core.AwaitMember()
 	}
 	n.core.ShowRemoval(n.clock(), n.disk.removal)
+	n.core.Admitted(n.clock(), n.admitterHeads)
 	foundsRoom := n.creator && n.instance == 0 && len(n.disk.runs) == 0
 	if foundsRoom {
 		if err := n.core.Receive(n.clock(), n.self.Device, w.genesis); err != nil {

@@ -76,6 +76,7 @@ func (r *Room) load(ctx context.Context) error {
 	}
 	c.Health(now, r.Host.DiskOK(), r.Host.Draining.Load())
 	c.ShowRemoval(now, r.removal)
+	c.Admitted(now, r.meta.Target)
 	first := r.core == nil
 	r.core, r.self = c, self
 	r.settleName(ctx)

@@ -443,6 +443,7 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 		if !j.state.core.Graph().Holds(genesis.Run().First().ID()) {
 			j.transfers.refused(j.state.core.Receive(j.Host.Now(), via, genesis))
 		}
+		j.state.core.Admitted(j.Host.Now(), m.Target)
 		j.views.publish()
 		j.Siblings.MembersChanged()
 		j.sharing.reconnect(via)
