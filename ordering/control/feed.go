@@ -105,6 +105,9 @@ func (l *Log) Held() *Snapshot {
 	return l.held
 }
 
+// DropHeld discards the snapshot that [Log.Held] returns. A later one of the same index can then take its place.
+func (l *Log) DropHeld() { l.held = nil }
+
 // Installed closes the Log and returns the state to persist in order to install s. If the log matches s, the
 // records after s are kept, because the leader may rely on their acknowledgement.
 func (l *Log) Installed(s Snapshot) Saved {

@@ -1,6 +1,7 @@
 package room
 
 import (
+	"bytes"
 	"slices"
 	"time"
 
@@ -160,19 +161,21 @@ func (in *install) proceed() {
 	if held == nil {
 		return
 	}
-	if in.Index != held.Index || in.Term != held.Term || in.base != in.list.Index() {
+	isSame := in.Index == held.Index && in.Term == held.Term && bytes.Equal(in.State, held.State)
+	if !isSame || in.base != in.list.Index() {
 		state, err := linear.ParseState(held.State)
 		var order []ordering.Listed
 		if err == nil && in.base == in.list.Index() && state.Index >= in.state.Index {
 			order = in.order // the part already fetched is also valid for a newer snapshot
 		}
 		in.snapshot = snapshot{Snapshot: *held, state: state, base: in.list.Index(), order: order}
-		// Give up on a snapshot that is unreadable, which no correct leader sends, or that the local list has
-		// overtaken within the open epoch. A newer snapshot can be used instead.
-		in.done = err != nil || state.Index < in.base
+		in.done = err != nil // no correct leader sends an unreadable snapshot
 	}
 	switch {
-	case in.done || in.now.Before(in.retryAt):
+	case in.done:
+	case in.isOvertaken():
+		in.log.DropHeld()
+	case in.now.Before(in.retryAt):
 	case !in.holdsChains():
 		in.retryAt = in.now.Add(FetchRetry)
 		in.exchange.scheduleFetch()
@@ -183,6 +186,13 @@ func (in *install) proceed() {
 	case !in.busy:
 		in.fetch()
 	}
+}
+
+// isOvertaken reports whether the local list has got further than the snapshot, as it can within an open Lamport epoch.
+// Entries without an index count too: the snapshot would undo an Admit among them, and void the newcomer's messages.
+func (in *install) isOvertaken() bool {
+	own, snapshot := in.list.Emitted(), in.state.Vector()
+	return in.state.Index < in.base || own.Covers(snapshot) && !snapshot.Covers(own)
 }
 
 // isRefused reports whether this device is a former member whose request for the final list has failed. Peers serve

@@ -279,14 +279,14 @@ func (c *canon) matchesInstall(in *control.Install, i int) bool {
 func (c *canon) installEmitted(n *node, tips []ordering.Ref) bool {
 	w := n.w
 	d := n.disk
+	installed := linear.State{Emitted: tips}.Vector()
+	for _, o := range slices.SortedFunc(maps.Keys(d.emitted), ordering.Origin.Compare) {
+		if had := d.emitted[o].Seq; installed[o] < had {
+			w.failf(n.i, "U6", "a snapshot sets %s back from %d to %d", w.originName(o), had, installed[o])
+		}
+	}
 	for _, tip := range tips {
 		o := tip.Origin
-		for seq := tip.Seq + 1; seq <= d.emitted[o].Seq; seq++ {
-			f := c.fates[ordering.EntryID{Origin: o, Seq: seq}]
-			if f.index > 0 { // only entries without an index may be emitted again
-				w.failf(n.i, "U6", "a snapshot sets %s back from %d to %d", w.originName(o), d.emitted[o].Seq, tip.Seq)
-			}
-		}
 		e := c.entries[tip.Hash]
 		if e == nil || d.have[o] < tip.Seq {
 			w.failf(n.i, "U7", "a snapshot is installed, but %s/%d is not on disk", w.originName(o), tip.Seq)

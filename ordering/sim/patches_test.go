@@ -61,6 +61,13 @@ var patches = []struct {
 		scene: "h06_guest_of_a_guest",
 	},
 	{
+		bug:   "P8: only the index shows that the list has overtaken a snapshot",
+		file:  "room/catchup.go",
+		right: "own.Covers(snapshot) && !snapshot.Covers(own)",
+		wrong: "own.Covers(snapshot) && false",
+		scene: "p08_overtaken_snapshot",
+	},
+	{
 		bug:   "P11: only different order hashes show a split",
 		file:  "room/split.go",
 		right: "hasOtherRecords := s.LastTerm > 0",
@@ -290,7 +297,8 @@ func TestScenesDetectEachPatch(t *testing.T) {
 			}
 			test := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-run", "TestTraces/"+p.scene, ".")
 			out, _ := test.CombinedOutput()
-			if !strings.Contains(string(out), errConditionFailed.Error()) {
+			breaksInvariant := strings.Contains(string(out), " broken at ")
+			if !breaksInvariant && !strings.Contains(string(out), errConditionFailed.Error()) {
 				t.Errorf("not detected:\n%s", out)
 			}
 		})
