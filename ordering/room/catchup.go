@@ -188,11 +188,10 @@ func (in *install) proceed() {
 	}
 }
 
-// isOvertaken reports whether the local list has got further than the snapshot, as it can within an open Lamport epoch.
-// Entries without an index count too: the snapshot would undo an Admit among them, and void the newcomer's messages.
+// isOvertaken reports whether the local list has emitted entries that the snapshot lacks, as it can within an open Lamport
+// epoch. Entries without an index count too: the snapshot would undo an Admit among them, and void the newcomer's messages.
 func (in *install) isOvertaken() bool {
-	own, snapshot := in.list.Emitted(), in.state.Vector()
-	return in.state.Index < in.base || own.Covers(snapshot) && !snapshot.Covers(own)
+	return in.state.Index < in.base || !in.state.Vector().Covers(in.list.Emitted())
 }
 
 // isRefused reports whether this device is a former member whose request for the final list has failed. Peers serve

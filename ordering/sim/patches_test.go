@@ -63,8 +63,8 @@ var patches = []struct {
 	{
 		bug:   "P8: only the index shows that the list has overtaken a snapshot",
 		file:  "room/catchup.go",
-		right: "own.Covers(snapshot) && !snapshot.Covers(own)",
-		wrong: "own.Covers(snapshot) && false",
+		right: "|| !in.state.Vector().Covers(in.list.Emitted())",
+		wrong: "",
 		scene: "p08_overtaken_snapshot",
 	},
 	{
