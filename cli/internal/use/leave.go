@@ -68,7 +68,12 @@ receive your request for a direct conversation. In a script, it never asks.`,
 		if err := c.LeaveRoom(ctx, room); err != nil {
 			return err
 		}
-		if hasConsequences { // the warning alone could be taken for a refusal
+		isAlone := was.State == chat.Joined && was.Members > 1 && was.Online == 1
+		switch {
+		case isAlone:
+			env.Tell(fmt.Sprintf("You have left %s. No other member is online.", was.Name),
+				"The members learn of it through the next member or mailbox that this node reaches.")
+		case hasConsequences: // the warning alone could be taken for a refusal
 			env.Tell(fmt.Sprintf("You have left %s.", was.Name), "")
 		}
 		if !erase || was.State == chat.Archived {

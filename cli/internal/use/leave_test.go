@@ -116,3 +116,24 @@ func TestLeavingDoesNotCallAnUndeliveredPromotionAMessage(t *testing.T) {
 		t.Errorf("the command tells %q", told)
 	}
 }
+
+// ofThree is a node in a room of three members, of which the given number is online.
+type ofThree struct {
+	*apitest.Node
+	online int
+}
+
+func (n ofThree) Room(ctx context.Context, name string) (chat.Room, error) {
+	room, err := n.Node.Room(ctx, name)
+	room.Members, room.Online = 3, n.online
+	return room, err
+}
+
+func TestLeavingAloneSaysWhenTheMembersLearnOfIt(t *testing.T) {
+	for online, says := range map[int]bool{1: true, 2: false} {
+		code, _, told := commands.Ask(t, ofThree{apitest.New(), online}, "rooms", "leave", "lobby")
+		if code != command.ExitDone || strings.Contains(told, "No other member is online") != says {
+			t.Errorf("with %d online it exits %d, tells %q", online, code, told)
+		}
+	}
+}
