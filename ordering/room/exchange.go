@@ -356,12 +356,22 @@ func (x *exchange) handleDigest(p *peer, m *ordering.Digest) {
 		return
 	}
 	p.agreedAt = time.Time{}
+	isExplained := m.Hash == p.holds.Hash() && x.differsOnlyInFormer(p.holds)
+	p.differs = !isExplained
 	digests := [2]ordering.Hash{m.Hash, x.graph.Sync().Hash()}
-	isKnown := digests == p.differing && !x.areMembers(p)
+	isKnown := digests == p.differing && (isExplained || !x.areMembers(p))
 	p.differing = digests
 	if x.opens(p) && !isKnown {
 		x.sendVector(p, true)
 	}
+}
+
+// differsOnlyInFormer reports whether a peer's vector equals ours, except in the chains of former members. That may last,
+// because a mailbox cannot link to the entries that it got from a removed device (H6).
+func (x *exchange) differsOnlyInFormer(theirs ordering.Vector) bool {
+	ours := x.graph.Sync()
+	differs := func(o ordering.Origin) bool { return ours[o] != theirs[o] && !x.peers.former(o.Device) }
+	return !slices.ContainsFunc(ours.Origins(), differs) && !slices.ContainsFunc(theirs.Origins(), differs)
 }
 
 // areMembers reports whether neither p nor this device is a former member. A former member is served no entries, so its

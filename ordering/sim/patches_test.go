@@ -68,6 +68,13 @@ var patches = []struct {
 		scene: "p08_overtaken_snapshot",
 	},
 	{
+		bug:   "H6: vectors that differ only in the entries of a removed device are exchanged again and again",
+		file:  "room/exchange.go",
+		right: "&& x.differsOnlyInFormer(p.holds)",
+		wrong: "&& false",
+		scene: "h06_removed_entry_at_mailbox",
+	},
+	{
 		bug:   "P11: only different order hashes show a split",
 		file:  "room/split.go",
 		right: "hasOtherRecords := s.LastTerm > 0",
