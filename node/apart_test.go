@@ -564,6 +564,37 @@ func TestLaterAcceptanceReachesTheRefusingDeviceThroughTheRequester(t *testing.T
 	}
 }
 
+func TestDeviceThatRefusedARequestGetsTheNextOneOnceAnotherDeviceHasAcceptedIt(t *testing.T) {
+	t.Parallel()
+	// The two requests cross, and the room with the lower ID stays. The test needs a run in which that is Ana's.
+	for anasStays := false; !anasStays && !t.Failed(); {
+		inVirtualTime(t, func(t *testing.T) {
+			ana, desk := anaWithBob(t)
+			laptop := desk.linkNew("laptop")
+			time.Sleep(meetingTime)
+			desk.stop()
+			first, _ := ana.writeTo("Bob", "oi")
+			laptop.untilDirect(first, chat.WaitRequest, "oi")
+			laptop.succeeds(laptop.AnswerRequest(t.Context(), first, false))
+			time.Sleep(meetingTime)
+			laptop.stop()
+
+			switchOn(desk)
+			time.Sleep(meetingTime)
+			anas, _ := ana.writeTo("Bob", "dinner?")
+			time.Sleep(meetingTime)
+			bobs, _ := desk.writeTo("Ana", "yes")
+			anasStays = anas <= bobs
+			room := min(anas, bobs)
+			ana.untilDirect(room, "", "dinner?", "yes")
+			desk.stop()
+
+			switchOn(laptop)
+			laptop.untilDirect(room, "", "dinner?", "yes")
+		})
+	}
+}
+
 func TestRequestsFromTwoDevicesOfOnePersonBecomeOneConversation(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -290,12 +290,16 @@ func (f *JoinReply) fields(c *coder) {
 type DirectRequest struct {
 	Genesis     ordering.Run
 	Established bool // a device of each person has the conversation already
+	Accepted    bool // the person who was asked has accepted the request on some device
 }
 
 func (f *DirectRequest) fields(c *coder) {
 	c.run(&f.Genesis)
 	if c.out != nil || len(c.in.B) > 0 { // older versions omit this field
 		c.flag(&f.Established)
+	}
+	if c.out != nil || len(c.in.B) > 0 {
+		c.flag(&f.Accepted)
 	}
 }
 

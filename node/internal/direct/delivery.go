@@ -125,7 +125,9 @@ func (ds *Conversations) offer(ctx context.Context, r *replica.Room, to ordering
 	if err != nil || len(genesis.Entries) == 0 {
 		return false, err
 	}
-	reply, err := ds.host.Net.Direct(ctx, to, wire.DirectRequest{Genesis: genesis, Established: ds.delivered(r.View())})
+	v := r.View()
+	req := wire.DirectRequest{Genesis: genesis, Established: ds.delivered(v), Accepted: v.Authors.Joined(v.Pair.Other)}
+	reply, err := ds.host.Net.Direct(ctx, to, req)
 	if err == nil && reply.Left {
 		return false, r.NoteSaidLeft(ctx, to)
 	}
@@ -149,7 +151,7 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 		return wire.DirectReply{}
 	}
 	left := ds.reportsLeft(ctx, d, g.Pair, entrytext.RoomOf(first))
-	return wire.DirectReply{Taken: ds.consider(ctx, d, run, g, req.Established), Left: left}
+	return wire.DirectReply{Taken: ds.consider(ctx, d, run, g, req), Left: left}
 }
 
 // reportsLeft reports whether to tell d that the local person has left the room of a pair. Only a device of the other person is
@@ -173,13 +175,13 @@ func (ds *Conversations) reportsLeft(ctx context.Context, d ordering.DeviceKey, 
 }
 
 // consider handles the verified genesis of a direct conversation that d has shown, and reports whether this device has
-// taken the room. See [wire.DirectRequest] for established.
+// taken the room.
 func (ds *Conversations) consider(
 	ctx context.Context,
 	d ordering.DeviceKey,
 	run ordering.Run,
 	g ordering.Genesis,
-	established bool,
+	req wire.DirectRequest,
 ) bool {
 	first := run.First()
 	homes := ds.rooms.LastDevicesOf(g.Pair.From)
@@ -211,11 +213,11 @@ func (ds *Conversations) consider(
 	if !forThisDevice || ds.people.Blocks.Has(g.Pair.From) {
 		return false
 	}
-	if !viaMailbox && !established && ds.offerInstead(ctx, d, g.Pair, l.Room) {
+	if !viaMailbox && !req.Established && ds.offerInstead(ctx, d, g.Pair, l.Room) {
 		return false
 	}
 	l.Name = homes[d]
-	return ds.take(ctx, run, g, l, established)
+	return ds.take(ctx, run, g, l, req)
 }
 
 // takeOwn starts joining a room that a linked device created, unless the person has left or deleted the room.
@@ -229,23 +231,24 @@ func (ds *Conversations) takeOwn(ctx context.Context, genesis ordering.Run, g or
 }
 
 // take starts joining the room of a verified request. It returns false if the request is refused or exceeds a
-// limit. established means that a device of each person has the room already, so it wins over a crossing request.
+// limit. An established room wins over a crossing request, and an accepted one over the refusal of an earlier request.
 func (ds *Conversations) take(
 	ctx context.Context,
 	genesis ordering.Run,
 	g ordering.Genesis,
 	l invite.Link,
-	established bool,
+	req wire.DirectRequest,
 ) bool {
 	ds.rooms.Entering.Lock()
 	defer ds.rooms.Entering.Unlock()
 	own := ds.Between(g.Pair.To, g.Pair.From)
 	crossed := own != nil && own.View().Room.Waiting.Reason == chat.WaitConsent // each person sent the other a request
-	if crossed && !established && bytes.Compare(own.ID[:], l.Room[:]) < 0 {     // the room with the lower ID wins
+	if crossed && !req.Established && bytes.Compare(own.ID[:], l.Room[:]) < 0 { // the room with the lower ID wins
 		return false
 	}
 	// A device takes a request that a linked device has refused, because it may have to write a Leave entry.
-	if !crossed && !ds.people.Linked.HasLeft(l.Room) && ds.refuses(ctx, g.Pair.From) {
+	isWanted := crossed || req.Accepted || ds.people.Linked.HasLeft(l.Room)
+	if !isWanted && ds.refuses(ctx, g.Pair.From) {
 		return false
 	}
 	if r := ds.rooms.Room(l.Room); r != nil {
