@@ -122,6 +122,28 @@ func TestPhoneFindsAMemberThatReturnsAfterItsHostHasGone(t *testing.T) {
 	p.do("lacks", isBehind)
 }
 
+func TestPhoneResendsAMessageThatWasReadOnlyAtItsLostHost(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up("--priority", "-1") // the vote stays with the first node, so the message stays tentative
+	second.joins(h.host.command("invite"), "joined")
+	second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+
+	bia, caio := h.joins(other, "Bia"), h.joins(other, "Caio")
+	bia.mayAsk(h.address)
+	bia.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	caio.mayAsk(h.address)
+	h.host.kill()
+	bia.writes("My train arrives at 11")
+	caio.showsOnce("My train arrives at 11")
+	bia.sees(row("My train arrives at 11").with(named("img", "Read")))
+	second.kill()
+	h.host.up()
+	h.host.attach("Ana").hearsFrom("Bia", "My train arrives at 11")
+}
+
 func TestAPhoneReturnsToItsOwnMemberWhenTheOtherStopsServing(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

@@ -91,6 +91,12 @@ function undoes(change: Omit<Draft, "clientId" | "written">, earlier: Draft): bo
   return opposites[change.kind] === earlier.kind && change.replyTo === earlier.replyTo && change.text === earlier.text;
 }
 
+/** Drops the draft of the message with the given key, so that it is not resent to another node. */
+function dropDraftOf(key?: string) {
+  const row = state.rows.flatMap<Row | Tile>((row) => row.album?.tiles ?? row).find((row) => row.key === key);
+  items.filter((item) => item.draft.clientId === row?.clientId).forEach(drop);
+}
+
 /** Stores, shows and sends a draft. Returns false if the outbox is full or the access code has expired. */
 export async function post(
   what: Omit<Draft, "clientId" | "written">,
@@ -107,6 +113,7 @@ export async function post(
     drop(undone);
     return true;
   }
+  if (what.kind === "deleted") dropDraftOf(what.replyTo);
   lastWritten = Math.max(Date.now(), lastWritten + 1);
   const draft = { clientId: newId(), ...what, written: lastWritten };
   const item: Item = {
@@ -195,6 +202,15 @@ export const allTaken = () => !sending() && items.every((item) => item.taken);
 
 export const sending = () => sendingIn.size > 0;
 
+/**
+ * Reports whether a row's draft is no longer needed. A read receipt does not prove that a second node has the message, because
+ * the reader may sit at the node that serves this page. It suffices for a disappearing message, which must not stay here.
+ */
+function isSafe(row: Row): boolean {
+  const isRead = row.stand === 3;
+  return !row.tail || row.stand === 2 || (isRead && !!row.until);
+}
+
 /** Matches drafts to the node's rows, and drops those that are replicated, final or too old. */
 export function settle(): void {
   deleteCancelled();
@@ -204,7 +220,7 @@ export function settle(): void {
     const row = state.rows.find((row) => shows(row) || row.album?.tiles.some(shows));
     item.hasRow ||= !!row;
     const old = item.taken && Date.now() - item.taken > (item.draft.kind === "text" ? keepTextMs : keepChangeMs);
-    if (old || spare.includes(item) || (row && (!row.tail || (row.stand ?? 0) >= 2))) drop(item);
+    if (old || spare.includes(item) || (row && isSafe(row))) drop(item);
   }
 }
 
