@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 )
 
 func TestRecoveryKeepsAMessageThatOnlyItsReaderCarries(t *testing.T) {
@@ -40,6 +41,32 @@ func TestRecoveryKeepsAMessageThatOnlyItsReaderCarries(t *testing.T) {
 				t.Errorf("%s has %q, want %q", r.NodeID(), texts, want)
 			}
 		}
+	})
+}
+
+func TestRecoveryContinuesAfterASnapshotFromAMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid", "Dee", "Eva")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		bob.cfg.Priority = core.NoSeat
+		bob.cfg.Keep = core.Keep{Records: 2, Behind: 1} // Bob has only a snapshot for Ana
+		switchOn(nodes[1:]...)
+		time.Sleep(15 * time.Minute)
+		faro := cid.tell("Faro?")
+		bob.untilFinal(faro)
+		time.Sleep(meetingTime)
+		switchOff(nodes[1:]...)
+
+		switchOn(ana)
+		time.Sleep(time.Minute)
+		recovered := make(chan error)
+		go func() { recovered <- ana.RecoverRoom(t.Context(), lobby) }()
+		time.Sleep(time.Second)
+		switchOn(bob)
+		ana.succeeds(<-recovered)
+		ana.untilFinal(faro)
+		bob.untilFinal(ana.tell("yes, Faro"))
 	})
 }
 

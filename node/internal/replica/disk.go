@@ -78,6 +78,10 @@ func (r *Room) load(ctx context.Context) error {
 	c.ShowRemoval(now, r.removal)
 	c.Admitted(now, r.meta.Target)
 	first := r.core == nil
+	// A member may answer a recovery with a snapshot, whose installation replaces the core.
+	if !first && r.self == self && r.core.Recovering() {
+		_ = c.Recover(now) // the core refuses if the snapshot has made the recovery unnecessary
+	}
 	r.core, r.self = c, self
 	r.settleName(ctx)
 	if first {
