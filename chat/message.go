@@ -193,7 +193,7 @@ type Change struct {
 	At  string // KindJoined: whose computer the person uses; "" for their own
 	// Overruled reports that the change has no effect, because a conflicting decision by another
 	// administrator won, because only administrators may pin, or because a later change of the same value, which was
-	// made without knowledge of it, counts instead.
+	// made without knowledge of it, counts instead. For KindJoined, the member that let the person in had lost that right.
 	Overruled bool
 	// OwnDevice reports that Who linked, promoted or removed one of their own devices.
 	OwnDevice bool

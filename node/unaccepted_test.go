@@ -72,6 +72,7 @@ func TestNewcomerApprovedByADemotedAdminIsToldAndCanReturn(t *testing.T) {
 			carla.wantState(chat.Joined, chat.WaitUnaccepted)
 
 			switchOn(ana)
+			wantVoidJoins(1, ana, bob)
 			if variant.newInvite {
 				must(carla.JoinRoom(t.Context(), ana.invite(chat.InviteOptions{})))(t)
 				time.Sleep(meetingTime)
@@ -82,7 +83,24 @@ func TestNewcomerApprovedByADemotedAdminIsToldAndCanReturn(t *testing.T) {
 			carla.wantState(chat.Joined, "")
 			ana.untilFinal(sent.ID)
 			ana.untilFinal(carla.say("again").ID)
+			wantVoidJoins(0, ana, bob)
 		})
+	}
+}
+
+// wantVoidJoins checks how many "joined" lines each node marks as having no effect.
+func wantVoidJoins(want int, nodes ...*rig) {
+	for _, r := range nodes {
+		r.t.Helper()
+		got := 0
+		for _, m := range must(r.Page(r.t.Context(), chat.PageQuery{Room: lobby}))(r.t).Messages {
+			if m.Kind == chat.KindJoined && m.Change.Overruled {
+				got++
+			}
+		}
+		if got != want {
+			r.t.Errorf("%s marks %d joins as void, want %d", r.NodeID(), got, want)
+		}
 	}
 }
 

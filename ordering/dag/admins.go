@@ -266,6 +266,24 @@ func (g *Graph) RemovedAgain() map[ordering.DeviceKey]int64 {
 	return removed
 }
 
+// AdmittedInVain returns the devices whose admission has no effect, because the admitter lacked the right to it, and that
+// nobody else has admitted since. For each, it has the ts of that Admit.
+func (g *Graph) AdmittedInVain() map[ordering.DeviceKey]uint64 {
+	m := &g.members
+	inVain := make(map[ordering.DeviceKey]uint64)
+	for i, admit := range m.where(m.all, admitting) {
+		_, isListed := inVain[admit.device]
+		if isListed || m.inEffect(m.all, i) {
+			continue
+		}
+		replacesIt := func(j int) bool { return admitting(&m.list[j]) && m.inEffect(m.all, j) && !admit.past.has(j) }
+		if !slices.ContainsFunc(m.about[admit.device], replacesIt) {
+			inVain[admit.device] = admit.at.TS
+		}
+	}
+	return inVain
+}
+
 // Revocation returns the entry that ended the rights of an administrator concurrently with its Admit, and so left that Admit
 // without effect. It returns false if the Admit is in effect, or is not in the graph.
 func (g *Graph) Revocation(admit ordering.Ref) (at ordering.Ref, revoked bool) {

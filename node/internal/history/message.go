@@ -38,6 +38,9 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	if m.Kind == chat.KindJoined && (onPhone || isByGuest(v, &row)) {
 		m.Change.At = v.TitleOf(row.ID.Origin.Device)
 	}
+	if admittedAt, isVoid := v.AdmittedInVain[row.ID.Origin.Device]; isVoid && m.Kind == chat.KindJoined {
+		m.Change.Overruled = row.TS > admittedAt
+	}
 	addAdminAction(v, &m, &row)
 	if m.Kind.SetsValue() && !m.Change.Overruled {
 		m.Change.Overruled = slices.Contains(v.Overruled, row.ID) || h.standsBehindWinner(ctx, r, &m, &row)

@@ -241,6 +241,7 @@ func (vs *views) notifyChanges(old, v *roomview.View, membersChanged bool) {
 func affectsAllLines(old, v *roomview.View) bool {
 	return !maps.Equal(v.Names, old.Names) ||
 		!slices.Equal(v.Overruled, old.Overruled) ||
+		!maps.Equal(v.AdmittedInVain, old.AdmittedInVain) ||
 		!slices.Equal(v.Timers, old.Timers) ||
 		!slices.Equal(v.Pinners(), old.Pinners())
 }
@@ -297,6 +298,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Uninvited = g.GuestsOfRemoved()
 	v.Reinstated = g.Reinstated()
 	v.RemovedAgain = g.RemovedAgain()
+	v.AdmittedInVain = g.AdmittedInVain()
 	v.Missed = vs.missedDevices(v)
 	vs.addMissedDepartures(v)
 	v.LostInvite = vs.lostInvite(v)
@@ -336,6 +338,7 @@ func copyMembers(v, old *roomview.View) {
 	v.LateStrays = old.LateStrays
 	v.Reinstated = old.Reinstated
 	v.RemovedAgain = old.RemovedAgain
+	v.AdmittedInVain = old.AdmittedInVain
 	v.Missed = old.Missed
 	v.LostInvite = old.LostInvite
 	v.Uninvited = old.Uninvited
