@@ -136,7 +136,7 @@ func (as *attestations) handle(sender ordering.DeviceKey, a *ordering.Attestatio
 // apply takes a verified attestation on a member. A mailbox that forwards one has no records to send, so the member
 // does not wait for them.
 func (as *attestations) apply(a *ordering.Attestation, fromMailbox bool) {
-	if a.Ack != nil {
+	if a.Ack != nil && !as.ignoresAcks() {
 		as.holdback.Hear(a.From, *a.Ack)
 	}
 	as.log.Learn(a.From, a.Seat)

@@ -313,3 +313,10 @@ func (as *attestations) hasJustLeft(p *peer) bool {
 	_, hasLeft := as.graph.Departure(p.device)
 	return hasLeft && !as.peers.hasSeat(p.device)
 }
+
+// ignoresAcks reports whether this device has left and has no seat. It gets no more records, so it might never be able to
+// prove what Acks would make final. Only attestations then extend its list.
+func (l *ledger) ignoresAcks() bool {
+	_, hasLeft := l.graph.Departure(l.cfg.Self.Device)
+	return hasLeft && !l.status.Conf.Seats(l.cfg.Self)
+}

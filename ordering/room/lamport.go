@@ -164,6 +164,9 @@ func (f *finality) askAfterHistory() {
 }
 
 func (f *finality) handleAck(d ordering.DeviceKey, a *ordering.Ack) {
+	if f.ignoresAcks() {
+		return
+	}
 	e := f.list.Epoch()
 	from := ordering.Origin{Device: d, Instance: a.Instance}
 	f.mutateAckSender(&from, e.View)

@@ -75,6 +75,13 @@ var patches = []struct {
 		scene: "h06_removed_entry_at_mailbox",
 	},
 	{
+		bug:   "P15: a device that has left makes entries final by Acks",
+		file:  "room/carry.go",
+		right: "return hasLeft && !l.status.Conf.Seats(l.cfg.Self)",
+		wrong: "return hasLeft && false",
+		scene: "p15_leaver_in_the_view",
+	},
+	{
 		bug:   "P11: only different order hashes show a split",
 		file:  "room/split.go",
 		right: "hasOtherRecords := s.LastTerm > 0",
