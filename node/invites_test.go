@@ -76,7 +76,30 @@ func TestRemovingMemberRevokesExistingInvites(t *testing.T) {
 	})
 }
 
-// x is removed while b is away, and comes back through b by an old invite, with a fresh directory.
+func TestMemberThatJoinedInTimeRaisesNoStrayWarningWhenItsAdmitterLeaves(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		link := ana.invite(chat.InviteOptions{})
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		cid := start(t, loopback(t, "Cid"))
+		cid.join(link)
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		switchOff(bob, cid)
+		ana.workAlone(func() { ana.succeeds(ana.RevokeInvite(t.Context(), lobby, link)) })
+
+		switchOn(ana, cid)
+		ana.untilShown(cid.tell("hello"))
+		isStray := func(w chat.Warning) bool { return w.Kind == chat.WarnStray }
+		if warnings := must(ana.Status(t.Context()))(t).Warnings; slices.ContainsFunc(warnings, isStray) {
+			t.Errorf("Ana is warned: %+v", warnings)
+		}
+	})
+}
+
 func TestJoinThroughAMemberThatMissedTheRevocationRaisesStrayWarning(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -100,6 +123,7 @@ func TestJoinThroughAMemberThatMissedTheRevocationRaisesStrayWarning(t *testing.
 	})
 }
 
+// x is removed while b is away, and comes back through b by an old invite, with a fresh directory.
 func TestJoinByInviteOlderThanRemovalRaisesStrayWarning(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -16,11 +16,12 @@ func (g *Graph) Strays() (list []ordering.DeviceKey) {
 }
 
 // LateStrays is like Strays, but leaves out a member that was admitted before the change by the wall clocks, and so had
-// a valid invite. The clock of a former member is not believed.
+// a valid invite. The clock of a removed member is not believed.
 func (g *Graph) LateStrays() []ordering.DeviceKey {
 	m := &g.members
 	return m.strays(func(admit, change *fact) bool {
-		return admit.wallMS >= change.wallMS || !m.isMember(m.all, admit.author)
+		_, isByRemoved := m.removals(m.all, admit.author)
+		return admit.wallMS >= change.wallMS || isByRemoved
 	})
 }
 
