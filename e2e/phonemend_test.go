@@ -115,11 +115,46 @@ func TestPhoneFindsAMemberThatReturnsAfterItsHostHasGone(t *testing.T) {
 	bruno := second.attach("Bruno")
 	p.writes("Is anybody there?")
 	bruno.hearsFrom("Bia", "Is anybody there?")
-	isBehind := saying("status", "This computer does not have the newest messages yet.")
+	isBehind := saying("status", "The computer of Bruno does not have the newest messages yet.")
 	p.sees(isBehind)
 	h.host.up()
 	p.showsOnce("Only Ana has this")
 	p.do("lacks", isBehind)
+}
+
+func TestPhoneHoldsBackMessagesAtAMemberThatHasMissedARemoval(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second, third := h.village.laptop(2), h.village.laptop(3)
+	for name, l := range map[string]*laptop{"Bruno": second, "Celia": third} {
+		l.up()
+		l.joins(h.host.command("invite"), "joined")
+		l.attach(name).writes("I am " + name)
+	}
+	other := second.phoneAddress("lobby").URL
+	p := h.joins(h.address, "Bia")
+	p.mayAsk(other)
+	p.showsOnce("I am Celia")
+	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	second.kill()
+	third.kill()
+	h.host.command("members", "remove", "lobby", "Celia")
+	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/removals") && !value.includes('"count":0'))`)
+	h.host.kill()
+	second.up()
+	bruno := second.attach("Bruno")
+
+	isUnaware := saying("status", "The computer of Bruno has not learnt yet that a member was removed.")
+	p.sees(isUnaware)
+	p.writes("The money is in the tea tin")
+	bruno.writes("Anybody there?")
+	p.sees(row("Anybody there?"))
+	if history := second.command("history", "lobby", "--tentative"); strings.Contains(history, "tea tin") {
+		t.Errorf("the member that has missed the removal has the message:\n%s", history)
+	}
+	h.host.up()
+	bruno.hearsFrom("Bia", "The money is in the tea tin")
+	p.do("lacks", isUnaware)
 }
 
 func TestPhoneResendsAMessageThatWasReadOnlyAtItsLostHost(t *testing.T) {

@@ -83,6 +83,16 @@ func (n *Node) OfflinePageServers(ctx context.Context, roomID string) []chat.Pag
 	return n.phones.OfflineServers(ctx, roomID)
 }
 
+// RemovalCount returns how many removals of a member this node knows in a room. By comparing two nodes' counts, a page
+// notices that one of them would pass messages on to a removed member.
+func (n *Node) RemovalCount(ctx context.Context, roomID string) int {
+	r, err := n.rooms.Find(ctx, roomID)
+	if err != nil {
+		return 0
+	}
+	return r.View().RemovalCount
+}
+
 // Members lists the devices that may write in a room.
 func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
 	r, err := n.rooms.Find(ctx, ref)

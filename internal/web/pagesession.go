@@ -126,6 +126,9 @@ func (v *pageSession) serve(sessions *sync.Map, h *hello) error {
 		Menu:    v.menus.accountMenu(),
 		Notice:  v.expiryNotice(),
 	}
+	if !v.Mine {
+		in.Removals = new(v.node.RemovalCount(v.ctx, v.RoomID))
+	}
 	v.send(frame{Entered: &in, Now: time.Now().UnixMilli()})
 	v.display.adaptsBeats = h.SlowBeats
 	if h.FastBeats { // the heartbeats of older pages are too infrequent to detect absence

@@ -108,6 +108,14 @@ func (g *Graph) EverWent(d ordering.DeviceKey) bool {
 	})
 }
 
+// RemovalCount returns how many entries of the graph remove a device, with or without effect.
+func (g *Graph) RemovalCount() (count int) {
+	for range g.members.where(g.members.all, (*fact).removes) {
+		count++
+	}
+	return count
+}
+
 // AdmittedSinceLeave reports whether the member d was admitted after the first Leave that follows the entry from in its
 // chain. If neither that Leave nor the Admit is in the causal past of the other, their wall clocks decide.
 func (g *Graph) AdmittedSinceLeave(d ordering.DeviceKey, from ordering.EntryID) bool {

@@ -162,6 +162,7 @@ var commonWords = map[string]string{
 	"PageRename":        phrase.PageRename,
 	"PageScan":          phrase.PageScan,
 	"PageBehind":        phrase.PageBehind,
+	"PageUnaware":       phrase.PageUnaware,
 	"PageThrough":       phrase.PageThrough,
 	"PageUnsend":        phrase.PageUnsend,
 	"PageWaits":         phrase.PageWaits,

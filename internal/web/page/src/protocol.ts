@@ -264,6 +264,8 @@ export interface Entered {
   menu?: MenuItem[];
   /** A warning that the code ends soon. The page shows it once each time that it is loaded. */
   notice?: string;
+  /** Without `Door.mine`: how many removals of a member the node knows. Versions up to 0.4.0 leave it out. */
+  removals?: number;
 }
 
 /** Refusal is an error in the reader's language. */
@@ -334,6 +336,8 @@ export interface Others {
   servers?: Server[];
   /** the room has mailboxes, and none of them is online */
   mailboxAway?: boolean;
+  /** The current value of `Entered.removals`. */
+  removals?: number;
 }
 
 export interface Notification {

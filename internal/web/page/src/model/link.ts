@@ -13,7 +13,8 @@ import { eraseTexts } from "./compose";
 import { expireOffline } from "./expiry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
-import { allTaken, dropAll, loadOutbox, sending, unsent } from "./outbox";
+import { allTaken, dropAll, flush, loadOutbox, sending, unsent } from "./outbox";
+import { noteRemovals } from "./removals";
 import { common, saved, savedInTab } from "./saved";
 import { reason, standalone, state, toast, touch, update } from "./state";
 import { applyView, expectOtherServer, setHead } from "./view";
@@ -356,8 +357,11 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
     else if (frame.beatMs) channel.beatMs = frame.beatMs;
     else if (frame.stale) update({ membersVersion: state.membersVersion + 1 });
     else if (frame.notify) void showNotification(frame.notify);
-    else if (frame.others) keepOthers(frame.others.servers ?? [], frame.others.mailboxAway);
-    else rest();
+    else if (frame.others) {
+      keepOthers(frame.others.servers ?? [], frame.others.mailboxAway);
+      noteRemovals(frame.others.removals);
+      flush();
+    } else rest();
   }
 }
 
@@ -430,6 +434,7 @@ function enter(channel: Channel, entered: Entered, host: string) {
   common.set("code", location.hash);
   if (!state.door?.mine) keepCode();
   last = channel.server;
+  noteRemovals(entered.removals);
   setLine({ channel, entered });
   if (entered.notice && !warned) toast(entered.notice);
   warned ||= !!entered.notice;
@@ -449,7 +454,7 @@ function enter(channel: Channel, entered: Entered, host: string) {
 async function moveOver(channel: Channel) {
   let text = state.text; // a draft moves too, once it has stopped changing
   const isBusy = () => !!(state.about || state.sheet || state.at || wanted);
-  const calm = () => state.online && allTaken() && state.text === text && !isBusy() && !state.lackedKey; // a move loses the notice
+  const calm = () => state.online && allTaken() && state.text === text && !isBusy() && state.lacked.length === 0; // a move loses the notice
   const isOwnOnline = (server: Server) => idOf(server) === idOf(own) && !server.mailbox && !server.offline;
   const listed = () => saved.get<Server[]>("others")?.some(isOwnOnline);
   for (let reachable = false; ; ) {

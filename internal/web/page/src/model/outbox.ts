@@ -225,7 +225,8 @@ export function settle(): void {
 }
 
 /** Reports whether a draft must be sent on the current connection. A file is not resent to the node that accepted it. */
-const due = (item: Item) => line && item.sentOn !== line && !(item.file && item.by === line.channel.server.key);
+const due = (item: Item) =>
+  line && !state.lacksRemoval && item.sentOn !== line && !(item.file && item.by === line.channel.server.key);
 
 /** Returns a draft's send queue. Each room has a separate queue for files, so that text never waits for an upload. */
 const laneOf = ({ draft, file }: Item) => `${file ? "files" : "texts"} ${draft.room}`;

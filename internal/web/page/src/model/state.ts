@@ -60,8 +60,10 @@ export interface State {
   at?: string;
   /** The list is jumping to the newest message, which is not loaded yet. */
   seeksEnd?: boolean;
-  /** The key of the newest message that the page has shown, while the server that it has switched to lacks that message. */
-  lackedKey?: string;
+  /** Identifies the newest messages that the page has shown, and that the server to which it has switched lacks. */
+  lacked: string[];
+  /** The server has missed a removal that an earlier server knew. */
+  lacksRemoval?: boolean;
   /** With `Door.mine` on a narrow screen: show the conversation list instead of the open conversation. */
   listing: boolean;
   /** The conversation list is filtered. The filter outlasts the list, which a narrow screen removes while a conversation is open. */
@@ -90,6 +92,7 @@ export const state: State = {
   refused: {},
   membersVersion: 0,
   skew: 0,
+  lacked: [],
   listing: true,
   text: "",
   news: [],

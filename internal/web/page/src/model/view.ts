@@ -16,14 +16,14 @@ const maxNews = 5;
 const newsMs = 4000;
 const retryMs = 1000;
 let newsTimer = 0;
-/** The key of the newest message that the previous server has shown, until the next server has sent its rows. */
-let expectedKey: string | undefined;
+/** Identifies the newest messages that the previous servers have shown, until the next server has sent its rows. */
+let expected: string[] | undefined;
 
 export function setHead(head: Head): void {
   if (head.room !== state.head.room) {
     update({ text: savedText(head.room), about: undefined, at: undefined, seeksEnd: false });
-    update({ rows: [], docked: [], lackedKey: undefined });
-    expectedKey = undefined;
+    update({ rows: [], docked: [], lacked: [] });
+    expected = undefined;
     saved.set("room", head.room);
   }
   if (!head.room) update({ listing: true });
@@ -52,22 +52,27 @@ export function applyView(view: View): void {
 /** Notes that the next rows come from another server, which may not have met the previous one recently. */
 export function expectOtherServer(): void {
   const { newer, timer } = state.head; // a message with a timer may have disappeared
-  if (!newer && !timer) expectedKey ??= state.lackedKey ?? messageKeys(state.rows).pop();
+  if (newer || timer) return;
+  // The user's own message may be resent, and then says nothing about the messages before it.
+  const newest = [messageIds(state.rows).pop(), messageIds(state.rows.filter((row) => !row.mine)).pop()];
+  expected ??= [...new Set([...state.lacked, ...newest.flatMap((id) => id ?? [])])];
 }
 
-const messageKeys = (rows: Row[]) => rows.flatMap((row) => (row.kind === "message" ? row.key : []));
+/** Identifies the messages among rows. A resent message has another key, but the same client ID. */
+const messageIds = (rows: Row[]) => rows.flatMap((row) => (row.kind === "message" ? (row.clientId ?? row.key) : []));
 
-/** Updates `state.lackedKey` after the rows have changed. */
+/** Updates `state.lacked` after the rows have changed. */
 function checkLacked(before: Row[], rows: Row[]) {
-  const keys = messageKeys(rows);
-  if (expectedKey) {
+  const ids = messageIds(rows);
+  const isLacked = (id: string) => !ids.includes(id);
+  if (expected) {
     if (rows.length === 0) return; // the room is still loading
-    update({ lackedKey: keys.includes(expectedKey) || state.head.newer ? undefined : expectedKey });
-    expectedKey = undefined;
-  } else if (state.lackedKey) {
-    const earlier = messageKeys(before);
-    const mayBeAbove = earlier.length > 0 && !earlier.some((key) => keys.includes(key));
-    if (keys.includes(state.lackedKey) || mayBeAbove) update({ lackedKey: undefined });
+    update({ lacked: state.head.newer ? [] : expected.filter(isLacked) });
+    expected = undefined;
+  } else if (state.lacked.length > 0) {
+    const earlier = messageIds(before);
+    const mayBeAbove = earlier.length > 0 && earlier.every(isLacked);
+    update({ lacked: mayBeAbove ? [] : state.lacked.filter(isLacked) });
   }
 }
 

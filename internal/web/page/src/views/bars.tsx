@@ -13,6 +13,13 @@ import { Icon, IconButton } from "./icons";
 import { InternetQuestion } from "./internet";
 import { offerMailbox } from "./notify";
 
+/** Says what the serving computer lacks, compared with the one that served the page before. */
+function behindNotice(): string | undefined {
+  const host = { Name: state.head.host || state.host || "" };
+  if (state.lacksRemoval) return t("PageUnaware", host);
+  return state.lacked.length > 0 ? t("PageBehind", host) : undefined;
+}
+
 /**
  * On a small screen, shows only the most urgent bar, with a button that steps to the next. The most urgent bar returns when
  * a bar appears or goes, or a vote opens. While the user has stepped away from an open vote, the button shows the vote's icon.
@@ -21,7 +28,8 @@ export function Bars({ room }: { room: string }) {
   const { head, docked } = state;
   const { claim, pins = [] } = head;
   const newcomer = head.newcomers?.[0];
-  const banner = state.lackedKey ? t("PageBehind") : head.banner;
+  const behind = behindNotice();
+  const banner = behind ?? head.banner;
   const notice = state.online ? banner : state.expired ? "" : state.notice;
   const votes = openVotes().map(({ id }) => id);
   const canMove = state.online && !state.mailboxAway && !!anywhere();
@@ -33,7 +41,7 @@ export function Bars({ room }: { room: string }) {
     if (mustExplain) setExplains(true);
   }, [mustExplain]);
   const urgentFirst = [
-    !state.online && notice && "notice", // it explains why the other bars do not respond
+    (!state.online || behind) && notice && "notice", // it explains why the other bars do not respond, or are outdated
     missedIn(room).length > 0 && "missed",
     docked.some((card) => card.alert) && "dock",
     claim && "claim",
