@@ -70,6 +70,32 @@ func TestRecoveryContinuesAfterASnapshotFromAMember(t *testing.T) {
 	})
 }
 
+func TestCreatorWithOneComputerRecoversWhenTheOtherPersonUnlinksTheOnlyVoter(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk := anaWithBob(t)
+		laptop := desk.linkNew("zlaptop") // it has the highest rank
+		time.Sleep(meetingTime)
+		desk.stop()
+		room, _ := ana.writeTo("Bob", "oi")
+		laptop.untilDirect(room, chat.WaitRequest, "oi")
+		laptop.succeeds(laptop.AnswerRequest(t.Context(), room, true))
+		time.Sleep(time.Minute)
+		ana.stop() // the laptop keeps the only vote
+		switchOn(desk)
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop)
+		desk.workAlone(func() { desk.succeeds(desk.RemoveDevice(t.Context(), "zlaptop")) })
+
+		switchOn(ana, desk)
+		ana.writeTo("Bob", "was it stolen?")
+		time.Sleep(time.Minute)
+		if state := ana.state(room); state.HasTentative() {
+			t.Errorf("the conversation waits for %+v", state.Waiting)
+		}
+	})
+}
+
 func TestRecoveryKeepsTheIDAndTheTimerOfAMembersOwnMessage(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

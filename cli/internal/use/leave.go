@@ -46,7 +46,7 @@ receive your request for a direct conversation. In a script, it never asks.`,
 		if servesPhones {
 			env.Tell(
 				"People on phones are connected through your computer. "+
-					"When you leave, they are disconnected and need a code from another member.", "")
+					"When you leave, they need a code from another member, unless their pages can switch to another computer.", "")
 		}
 		if lastAdmin {
 			warnLastAdmin(env, &was, asks)

@@ -769,7 +769,7 @@ const (
 	OnlyPhones       = "People on phones are here: {{.Count}}."
 	OnlyPhonesAbout  = "People on phones write through this computer. No other computer is connected."
 	QuitPhones       = "People on phones write through this computer: {{.Count}} online. If you quit, their conversation stops."
-	LeavePhones      = "People on phones take part through your computer. When you leave, they are disconnected and need another member’s code."
+	LeavePhones      = "People on phones take part through your computer. When you leave, they are disconnected, unless their pages can switch to another member’s computer. Otherwise they need another member’s code."
 	QuitPhonesTitle  = "Quit while phones are connected?"
 	QuitEarly        = "Not everything is delivered yet"
 	QuitLater        = "If you quit, delivery continues the next time you open Tertulia. If you leave this dialog open, Tertulia quits once everything is delivered."

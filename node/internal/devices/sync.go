@@ -28,17 +28,31 @@ const (
 	maxRetryDelay = 5 * time.Minute
 )
 
-// Run synchronizes this device with the linked devices until ctx is done. It is idle until a device is
-// linked.
-func (ds *Devices) Run(ctx context.Context) {
+// awaitLink returns once a device is linked, or ctx is done. Meanwhile it only looks after the rooms in which another person
+// has unlinked a voter.
+func (ds *Devices) awaitLink(ctx context.Context, changes <-chan chat.Changes) {
+	var checkDue <-chan time.Time
 	for len(ds.Book()) == 0 {
 		select {
 		case <-ds.wakeup:
-		case <-ctx.Done():
-			return
+		case _, isOpen := <-changes:
+			if !isOpen { // ctx has ended
+				return
+			}
+			if checkDue == nil {
+				checkDue = time.After(syncPause)
+			}
+		case <-checkDue:
+			checkDue = nil
+			ds.recoverStranded()
 		}
 	}
+}
+
+// Run synchronizes this device with the linked devices until ctx is done.
+func (ds *Devices) Run(ctx context.Context) {
 	changes := ds.host.Changes(ctx)
+	ds.awaitLink(ctx, changes)
 	talks := make(map[ordering.DeviceKey]syncState)
 	routes := make(map[route]routeState)
 	asked := make(map[deviceInRoom]uint64)
