@@ -142,7 +142,7 @@ type Message struct {
 	Received int
 	// EditUndelivered reports that no other member and no mailbox has the newest edit, or the deletion. Received,
 	// Mailed and read receipts refer to the message as it was first sent. It is set for the same messages as Received,
-	// unless this node serves phones in the room.
+	// unless a phone that this node serves may show the change.
 	EditUndelivered bool
 	// Mailed reports that a mailbox is known to have the message. It is set for the same messages as
 	// Received.

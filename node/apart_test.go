@@ -768,6 +768,13 @@ func TestEditIsNotCalledUndeliveredWhereAPhoneMayShowIt(t *testing.T) {
 		if ana.shown(id).EditUndelivered {
 			t.Error("nobody is said to have the edit, although Kim's phone shows it")
 		}
+
+		ana.stop() // Kim's page loses its connection
+		switchOn(ana)
+		ana.does(chat.KindEdited, id, "Sunday")
+		if !ana.shown(id).EditUndelivered {
+			t.Error("the edit counts as delivered, although no phone and no member is there")
+		}
 	})
 }
 

@@ -2,6 +2,7 @@ package node
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -303,6 +304,23 @@ func TestUnlinkingADeviceEndsItsRequestToJoin(t *testing.T) {
 		time.Sleep(meetingTime)
 		if got := ana.state(lobby).Newcomers; len(got) > 0 {
 			t.Errorf("Ana is still asked to let in %+v", got)
+		}
+	})
+}
+
+func TestUnlinkingNamesTheGroupsThatThisDeviceHasYetToJoin(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := strict(t)
+		laptop := start(t, loopback(t, "laptop"))
+		laptop.succeeds(laptop.LinkDevice(t.Context(), must(bob.LinkCode(t.Context(), ""))(t)))
+		ana.untilNewcomers(1)
+		time.Sleep(meetingTime)
+		bob.stop()
+		err := laptop.RemoveDevice(t.Context(), bob.NodeID())
+		wantCode(t, err, chat.CodeConflict)
+		if err == nil || !strings.Contains(err.Error(), "messages of lobby") {
+			t.Errorf("the error is %v", err)
 		}
 	})
 }

@@ -328,5 +328,27 @@ func (ds *Devices) RemoveDevice(ctx context.Context, device string) error {
 			naming.Shown(found[0].Name, "?")).
 			WithHint("Start the device that linked it, or ask an administrator to remove it.")
 	}
-	return errors.Join(revokeErr, ds.expelRemoved(ctx))
+	if err := errors.Join(revokeErr, ds.expelRemoved(ctx)); err != nil {
+		return err
+	}
+	return ds.checkJoinedEverywhere(found[0].Name)
+}
+
+// checkJoinedEverywhere returns an error that names the groups from which this device cannot remove an unlinked one yet,
+// because it awaits its own admission.
+func (ds *Devices) checkJoinedEverywhere(unlinked string) error {
+	var names []string
+	for _, r := range ds.rooms.All() {
+		v := r.View()
+		awaitsAdmission := v.Room.State == chat.Joining && len(v.Meta.Target) == 0
+		if awaitsAdmission && !v.Private() {
+			names = append(names, v.Meta.Name)
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return chat.Errorf(chat.CodeConflict, "%s has been unlinked, but may still get the messages of %s, which this device has yet to join.",
+		naming.Shown(unlinked, "?"), strings.Join(names, ", ")).
+		WithHint("The removal follows once this device has joined. An administrator can remove the other device sooner.")
 }

@@ -43,11 +43,14 @@ func (h *History) hasUndeliveredChange(ctx context.Context, r *replica.Room, las
 }
 
 // isChangeUndelivered reports whether the user's newest edit or deletion of a message is known to have reached nobody. That is
-// not known if this node serves phones, because a phone shows a change without confirming it.
+// not known while a phone is connected here, or if phones are the only audience, because a phone does not confirm a change.
 func (h *History) isChangeUndelivered(ctx context.Context, r *replica.Room, of *storage.Row) bool {
 	v := r.View()
 	isServedHere := func(p *roomview.Phone) bool { return p.At(v.Origin.Device) }
-	if !v.HasAudience() || slices.ContainsFunc(v.Phones.List, isServedHere) {
+	if !v.HasAudience() {
+		return false
+	}
+	if slices.ContainsFunc(v.Phones.List, isServedHere) && (v.Room.Members == 1 || h.hasOpenPage(ctx, r)) {
 		return false
 	}
 	change := h.Deletion(ctx, r, of)
@@ -55,6 +58,15 @@ func (h *History) isChangeUndelivered(ctx context.Context, r *replica.Room, of *
 		change = h.NewestEdit(ctx, r, of)
 	}
 	return change != nil && !h.isDelivered(ctx, r, change)
+}
+
+// hasOpenPage reports whether a phone user has the room open at this node.
+func (h *History) hasOpenPage(ctx context.Context, r *replica.Room) bool {
+	var room chat.Room
+	if h.Complete != nil {
+		h.Complete(ctx, r.ID, &room)
+	}
+	return room.PhonesHere > 0
 }
 
 // Deletion returns the last deletion of a message, or nil.
