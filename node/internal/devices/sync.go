@@ -28,15 +28,15 @@ const (
 	maxRetryDelay = 5 * time.Minute
 )
 
-// awaitLink returns once a device is linked, or ctx is done. Meanwhile it only looks after the rooms in which another person
+// awaitLink returns once a device is linked, or changes is closed. Meanwhile it only looks after the rooms in which another person
 // has unlinked a voter.
-func (ds *Devices) awaitLink(ctx context.Context, changes <-chan chat.Changes) {
+func (ds *Devices) awaitLink(changes <-chan chat.Changes) {
 	var checkDue <-chan time.Time
 	for len(ds.Book()) == 0 {
 		select {
 		case <-ds.wakeup:
 		case _, isOpen := <-changes:
-			if !isOpen { // ctx has ended
+			if !isOpen {
 				return
 			}
 			if checkDue == nil {
@@ -52,7 +52,7 @@ func (ds *Devices) awaitLink(ctx context.Context, changes <-chan chat.Changes) {
 // Run synchronizes this device with the linked devices until ctx is done.
 func (ds *Devices) Run(ctx context.Context) {
 	changes := ds.host.Changes(ctx)
-	ds.awaitLink(ctx, changes)
+	ds.awaitLink(changes)
 	talks := make(map[ordering.DeviceKey]syncState)
 	routes := make(map[route]routeState)
 	asked := make(map[deviceInRoom]uint64)
