@@ -91,8 +91,11 @@ func (m Mark) after(recent *chat.Page, last int) Mark {
 			beyond = append(beyond, x.ID)
 		}
 	}
-	if len(recent.Messages) > maxTentative { // the old set may cover messages that the page omits
-		beyond = append(beyond, m.Beyond.IDs()...)
+	for _, id := range m.Beyond.IDs() {
+		isListed := slices.ContainsFunc(recent.Messages, func(x chat.Message) bool { return x.ID == id })
+		if !isListed { // the list omits the message, or the guest has read it at another node
+			beyond = append(beyond, id)
+		}
 	}
 	next.Beyond = chat.MessageSetOf(beyond...)
 	return next

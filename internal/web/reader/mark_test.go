@@ -280,3 +280,11 @@ func TestOwnersMarkLeavesAnOlderMessageUnreadThatArrivesLater(t *testing.T) {
 	readAll()
 	wantUnread("")
 }
+
+func TestMessageThatWasReadAtAnotherNodeStaysRead(t *testing.T) {
+	old := Mark{UpTo: present.FinalPosition(1), Beyond: chat.MessageSetOf("elsewhere/3")}
+	here := []chat.Message{{ID: "here/1", Position: present.FinalPosition(2)}}
+	if next := old.after(&chat.Page{Messages: here}, 0); !next.Beyond.Has("elsewhere/3") {
+		t.Errorf("the mark is %+v", next)
+	}
+}
