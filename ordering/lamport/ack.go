@@ -31,9 +31,14 @@ func (q *Queue) Nudge(now time.Time) {
 	q.changedAt = later(q.changedAt, now.Add(nudgedRepeats-stalledAfter))
 }
 
+// Stalled reports whether nothing has changed for so long at the given time that Acks are repeated only rarely.
+func (q *Queue) Stalled(at time.Time) bool {
+	return at.Sub(later(q.changedAt, q.Since())) > stalledAfter
+}
+
 // repeatAfter returns when to repeat an Ack that was sent at the given time.
 func (q *Queue) repeatAfter(sent time.Time) time.Time {
-	if sent.Sub(later(q.changedAt, q.Since())) > stalledAfter {
+	if q.Stalled(sent) {
 		return sent.Add(stalledRepeat)
 	}
 	return sent.Add(ackRepeat)

@@ -318,5 +318,6 @@ func (as *attestations) hasJustLeft(p *peer) bool {
 // prove what Acks would make final. Only attestations then extend its list.
 func (l *ledger) ignoresAcks() bool {
 	_, hasLeft := l.graph.Departure(l.cfg.Self.Device)
-	return hasLeft && !l.status.Conf.Seats(l.cfg.Self)
+	hasSeat := l.status.Conf.Seats(l.cfg.Self)
+	return !hasSeat && hasLeft
 }

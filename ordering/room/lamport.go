@@ -108,6 +108,10 @@ func (f *finality) acknowledge() {
 	}
 	a.Pledge = f.hardStateUpdate()
 	f.holdback.Sent(f.graph.MemberCount() - 1)
+	if f.holdback.Stalled(f.now) {
+		f.repeatStalled(&a)
+		return
+	}
 	// In a large room, only seat holders get an Ack without new entries. Observers re-request lost Acks.
 	old := f.ackedAll
 	all := !f.isLarge() || a.Epoch != old.Epoch || !slices.Equal(a.Have, old.Have)
@@ -125,6 +129,22 @@ func (f *finality) acknowledge() {
 		if f.peers.connected[v.Device] == nil {
 			f.peers.signal(v.Device, &a)
 		}
+	}
+}
+
+// repeatStalled sends an old Ack again to those who can end the wait: the leader, and the awaited members that are
+// in its epoch. Any other link would return to the fast heartbeat rate for nothing.
+func (f *finality) repeatStalled(a *ordering.Ack) {
+	isInOtherEpoch := func(v ordering.Origin) bool {
+		s := f.peers.statusOf(v)
+		return s != nil && f.peers.connected[v.Device] != nil && s.Epoch != a.Epoch
+	}
+	awaited := slices.DeleteFunc(slices.Clone(f.holdback.WaitsFor()), isInOtherEpoch)
+	for _, v := range awaited {
+		f.peers.signal(v.Device, a)
+	}
+	if leader := f.peers.leader(); leader != (ordering.Origin{}) && !slices.Contains(awaited, leader) {
+		f.peers.signal(leader.Device, a)
 	}
 }
 

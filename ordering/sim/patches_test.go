@@ -77,9 +77,16 @@ var patches = []struct {
 	{
 		bug:   "P15: a device that has left makes entries final by Acks",
 		file:  "room/carry.go",
-		right: "return hasLeft && !l.status.Conf.Seats(l.cfg.Self)",
-		wrong: "return hasLeft && false",
+		right: "return !hasSeat && hasLeft",
+		wrong: "return !hasSeat && hasLeft && false",
 		scene: "p15_leaver_in_the_view",
+	},
+	{
+		bug:   "L3: a stalled Ack is repeated to every member",
+		file:  "room/lamport.go",
+		right: "if f.holdback.Stalled(f.now) {",
+		wrong: "if false {",
+		scene: "l03_stalled_ack",
 	},
 	{
 		bug:   "P11: only different order hashes show a split",
