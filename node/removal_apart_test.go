@@ -472,6 +472,30 @@ func TestRemovedMemberAsksToReturnThroughAnotherMember(t *testing.T) {
 	})
 }
 
+func TestRemovedMemberAsksToReturnThroughAMemberThatTheLinkDoesNotName(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		time.Sleep(time.Minute)
+		switchOff(nodes...)
+		var link string
+		ana.workAlone(func() { link = ana.invite(chat.InviteOptions{}) })
+		meetBriefly(ana, bob)
+		switchOn(bob, cid)
+		must(cid.JoinRoom(t.Context(), link))(t)
+		time.Sleep(time.Minute)
+		switchOff(bob, cid)
+
+		meetBriefly(bob, ana)
+		ana.workAlone(func() { ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "Cid")) })
+		meetBriefly(ana, bob)
+		switchOn(bob, cid)
+		cid.untilShown(bob.say("welcome back").ID)
+	})
+}
+
 func TestDevicesThatUnlinkedEachOtherAreToldAndCanBeInvitedBack(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

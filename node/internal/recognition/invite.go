@@ -11,7 +11,7 @@ import (
 // to one of this node's groups.
 func (rc Recognizer) ServeInvite(ctx context.Context, peer ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
 	for _, r := range rc.candidates(peer) {
-		if v := r.View(); v.Private() || v.Expelled(peer) { // only an administrator readmits a removed device
+		if r.View().Private() {
 			continue
 		}
 		if proof := r.AnswerInviteCall(ctx, peer, req.Data); proof != nil {

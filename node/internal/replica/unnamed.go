@@ -63,7 +63,7 @@ func (j *joining) askAnyMember(
 	l invite.Link,
 	unnamed *unnamedMembers,
 ) (wire.JoinReply, ordering.DeviceKey, error) {
-	if v := j.View(); v.Private() || v.Removed || v.SeeksNewAdmission() { // not every member can admit this device
+	if v := j.View(); v.Private() || v.SeeksNewAdmission() { // not every member can admit this device
 		return j.askOnce(ctx, l, false)
 	}
 	return j.askOnce(ctx, l, false, unnamed.search(ctx, l)...)
