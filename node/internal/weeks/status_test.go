@@ -81,6 +81,10 @@ func (s *screen) countsPeopleOnce() error {
 	people := set[string]{}
 	for _, d := range filter(s.world.devices, s.lists) {
 		people[d.person] = true
+		// The guest of a removed member gets no key from those who do not accept it, so it cannot read whose a new device is.
+		if other := d.screens[s.model]; len(s.model.removed) > 0 && other.isActive() && !other.lists(s.device) {
+			people[d.name] = true
+		}
 	}
 	if s.isMember() && !s.Private() && s.Members > len(people) {
 		return fmt.Errorf("%d people are shown as %d members", len(people), s.Members)
