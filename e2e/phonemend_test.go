@@ -122,6 +122,31 @@ func TestPhoneFindsAMemberThatReturnsAfterItsHostHasGone(t *testing.T) {
 	p.do("lacks", isBehind)
 }
 
+func TestDeletedMessageStaysDeletedAtAMemberThatHasMissedTheDeletion(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	bruno := second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	p := h.joins(h.address, "Bia")
+	p.mayAsk(other)
+	id := h.ana.writes("My PIN is 4711")
+	bruno.hearsFrom("Ana", "My PIN is 4711")
+	p.showsOnce("My PIN is 4711")
+	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	second.kill()
+	h.ana.order(map[string]string{"delete": id})
+	p.do("lacks", row("My PIN is 4711"))
+	h.host.kill()
+
+	second.up()
+	second.attach("Bruno").writes("I am back")
+	p.showsOnce("I am back")
+	p.do("lacks", row("My PIN is 4711"))
+}
+
 func TestPhoneHoldsBackMessagesAtAMemberThatHasMissedARemoval(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

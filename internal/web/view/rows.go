@@ -40,6 +40,7 @@ type Row struct {
 	// A notice that is shown instead of the body. If `blocked` is set, a tap reveals the body.
 	Note    string `json:"note,omitempty"`
 	Blocked bool   `json:"blocked,omitempty"`
+	Deleted bool   `json:"deleted,omitempty"`
 	Name    string `json:"name,omitempty"`
 	Tag     string `json:"tag,omitempty"`
 	Face    *Face  `json:"face,omitempty"`
@@ -210,6 +211,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *rowview.Row, limit int) *Row {
 	}
 	row.Note = r.Note
 	row.Blocked = r.Blocked
+	row.Deleted = m.Deleted()
 	row.Name, row.Tag = r.Name, r.Tag
 	row.Clock = r.Footer
 	row.Forwarded = r.Forwarded

@@ -138,6 +138,7 @@ export interface Row {
   /** A notice that is shown instead of the body. If `blocked` is set, a tap reveals the body. */
   note?: string;
   blocked?: boolean;
+  deleted?: boolean;
   name?: string;
   tag?: string;
   face?: Face;
