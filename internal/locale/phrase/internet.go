@@ -26,9 +26,10 @@ const AnotherInvite = "Use another invite"
 
 // Who is out of reach.
 const (
-	ApartMembers = "Recently online, but out of reach: {{.Names}}."
-	ApartGuest   = "Somebody has tried to join, but cannot be reached."
-	ApartInviter = "Nobody who can let you in can be reached. Their computers may be off."
+	ApartMembers  = "Recently online, but out of reach: {{.Names}}."
+	ApartGuest    = "Somebody has tried to join, but cannot be reached."
+	ApartInviter  = "Nobody who can let you in can be reached."
+	ApartMayBeOff = "Their computers may be off."
 )
 
 // Why they are out of reach.

@@ -153,6 +153,8 @@ func troubleText(lang locale.Language, v *chat.View) (string, roomtext.Tone) {
 		return lang.Tr(phrase.Connecting), roomtext.ToneWaiting
 	case !v.Healthy:
 		return lang.Tr(phrase.DiskTrouble), roomtext.ToneError
+	case cause.Barrier != "" && cause.RoomID != "":
+		return roomtext.WhoIsOutOfReach(lang, cause) + " " + lang.Tr(phrase.ApartMayBeOff), roomtext.ToneWaiting
 	case cause.Barrier != "": // the banner and the network page have room for the details
 		return roomtext.WhoIsOutOfReach(lang, cause), roomtext.ToneWaiting
 	case cause.Kind != "":
