@@ -147,6 +147,30 @@ func TestDeletedMessageStaysDeletedAtAMemberThatHasMissedTheDeletion(t *testing.
 	p.do("lacks", row("My PIN is 4711"))
 }
 
+func TestPhoneUsesItsEarlierCodeAtAMemberThatHasMissedTheNewOne(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	p := h.joins(h.address, "Bia")
+	p.mayAsk(other)
+	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	second.kill()
+	p.do("close")
+	p.do("open", h.host.phoneAddress("lobby", "--expires", "30d").URL)
+	p.writes("With the new code")
+	p.showsOnce("With the new code")
+	h.host.kill()
+
+	second.up()
+	bruno := second.attach("Bruno")
+	p.writes("With the old code")
+	bruno.hearsFrom("Bia", "With the old code")
+}
+
 func TestPhoneHoldsBackMessagesAtAMemberThatHasMissedARemoval(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

@@ -14,12 +14,13 @@ export function keepCode(): void {
   saved.set("codes", codes);
 }
 
-/** Drops the code in the URL, and navigates to another one. It reports false if there is none. */
-export function switchCode(): boolean {
-  const codes = otherCodes();
-  const next = codes[codes.length - 1];
-  if (!next) return false;
-  saved.set("codes", codes);
-  location.replace(next);
-  return true;
+/** Returns the code that was used before the one in the URL, or the newest one, if there is any other. */
+export function nextCode(): string | undefined {
+  const codes = saved.get<string[]>("codes") ?? [];
+  return codes[codes.indexOf(location.hash) - 1] ?? otherCodes().pop();
+}
+
+/** Forgets the code in the URL, because it has ended. */
+export function dropCode(): void {
+  saved.set("codes", otherCodes());
 }

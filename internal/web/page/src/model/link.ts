@@ -3,12 +3,12 @@
 import { randomBytes } from "@noble/hashes/utils.js";
 import { answered, line, setLine } from "../net/calls";
 import { Channel, Full, MemberOff, nodeBeatMs, patientMs, type Route, sleep, WrongKey } from "../net/channel";
-import { type Code, onLocalNetwork } from "../net/code";
+import { type Code, onLocalNetwork, parseCode } from "../net/code";
 import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
 import { addWords, lang, t } from "../words";
 import { addressAt, carriedDoor, choosePerson, formerServers } from "./carry";
 import { endChoice } from "./choice";
-import { keepCode, switchCode } from "./codes";
+import { dropCode, keepCode, nextCode } from "./codes";
 import { eraseTexts } from "./compose";
 import { expireOffline } from "./expiry";
 import { miss } from "./missed";
@@ -264,12 +264,30 @@ async function keepTrying(server: Route, signal: AbortSignal, pauseMs: number) {
     if (server === own && (full || Date.now() - since > quietMs || state.stage !== "in")) {
       const expired = (silent && verdicts.get(idOf(last))) || undefined;
       const isUnknown = silent && isRejectedByAll();
-      if ((expired || isUnknown) && switchCode()) return stop();
+      if (expired && switchCode({ hasEnded: true })) return;
       if (isUnknown) notice = hostOff();
       update({ notice: expired ?? notice, expired });
+      if (isUnknown && switchCode({ hasEnded: false })) return;
     }
     await sleep(Math.min(250 * 2 ** failures, maxRetryMs) * (0.75 + Math.random() / 2));
   }
+}
+
+/**
+ * Reconnects with another code that has worked at this origin, and reports whether there is one. The page does not reload,
+ * because the node at this origin may be off.
+ */
+function switchCode({ hasEnded }: { hasEnded: boolean }): boolean {
+  const fragment = nextCode() ?? "";
+  const code = parseCode(fragment);
+  if (!code) return false;
+  if (hasEnded) dropCode();
+  history.replaceState(history.state, "", fragment);
+  secret = code.secret;
+  own.key = code.key;
+  verdicts.clear();
+  connect();
+  return true;
 }
 
 /** Returns the text for a connection that has failed. */
@@ -489,8 +507,8 @@ function discardUnsent() {
 /** Acts on a refusal. Returns true if this server is not to be tried again. */
 function refused(refusal: Refusal, server: Server): boolean {
   const hasExpired = refusal.code === "expired" && server === own;
-  if (hasExpired && switchCode()) stop();
-  else if (refusal.code === "forbidden" || hasExpired) {
+  if (hasExpired && switchCode({ hasEnded: true })) return true;
+  if (refusal.code === "forbidden" || hasExpired) {
     saved.set("entered");
     saved.set("claim");
     const { signedOut } = refusal;
