@@ -252,7 +252,7 @@ func ChangeWords(m *chat.Message) string {
 	case m.Change.Overruled && m.Kind == chat.KindTimer:
 		return changed(m) + " (undone by what was done on another computer; messages that were written under it keep their timer)"
 	case m.Change.Overruled && m.Kind.SetsValue():
-		return changed(m) + " (without effect: it conflicts with what was done on another computer)"
+		return changed(m) + " (without effect: a later change counts, or an administrator decided otherwise on another computer)"
 	case m.Change.Overruled:
 		return changed(m) + " (without effect: an administrator decided otherwise on another computer)"
 	}
