@@ -131,6 +131,15 @@ func tellOfUnseenDecisions(env command.Env, devices []chat.Member) {
 	}
 }
 
+// recoveryHint says who can continue a room without the computer of a removed voter.
+func recoveryHint(room string, members []chat.Member) string {
+	who := "the room's creator"
+	if slices.ContainsFunc(members, func(m chat.Member) bool { return m.Self && m.Creator }) {
+		who = "this node"
+	}
+	return fmt.Sprintf("If that computer will not return, %s can go on without it: tertulia rooms recover %.12s", who, room)
+}
+
 func removeCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "remove ROOM NODE",
@@ -154,7 +163,7 @@ func removeCommand(env command.Env) *cobra.Command {
 		if stopsOrder {
 			env.Tell("As far as this node knows, the order of messages depends on that member's computer, which is offline. "+
 				"New messages still arrive, but become final only when that computer is online once more.",
-				fmt.Sprintf("If it will not return, the room's creator can go on without it: tertulia rooms recover %.12s", room))
+				recoveryHint(room, members))
 		}
 		if flags.json || done == "" {
 			return nil

@@ -197,3 +197,25 @@ func TestRoleCommandsSayIfNothingWasChanged(t *testing.T) {
 		}
 	}
 }
+
+func TestRecoveryHintSelectsThisNodeOnlyForTheCreator(t *testing.T) {
+	for isCreator, want := range map[bool]string{
+		true:  "this node can go on without it: tertulia rooms recover --data ",
+		false: "the room's creator can go on without it: tertulia rooms recover ",
+	} {
+		n := apitest.New()
+		room, err := n.Room(t.Context(), chat.DefaultRoom)
+		if err != nil {
+			t.Fatal(err)
+		}
+		n.Answers.Members = []chat.Member{
+			{Name: "n1", PeerID: "P1", Self: true, Creator: isCreator},
+			{Name: "n2", Title: "Bob", PeerID: "P2"},
+		}
+		n.Answers.Status = chat.Status{Rooms: []chat.RoomStatus{{ID: room.ID, Voters: []string{"n2"}}}}
+		_, _, errs := commands.Ask(t, n, "members", "remove", "lobby", "n2")
+		if !strings.Contains(errs, want) || strings.Contains(errs, "--data") != isCreator {
+			t.Errorf("the hint is %q, want %q", errs, want)
+		}
+	}
+}
