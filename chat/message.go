@@ -114,6 +114,7 @@ type Message struct {
 	// this node's own count.
 	Result     *Card
 	Edited     bool   // the author edited it; Info.Earlier has the old versions
+	Edits      int    // how many of the author's edits this node has
 	DeletedBy  Person // who deleted it for everybody; zero if not deleted
 	Reactions  []Reaction
 	Pinned     bool

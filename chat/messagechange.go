@@ -13,6 +13,7 @@ func (m *Message) Take(c *Message) {
 	case c.Kind == KindEdited:
 		m.Text = c.Text
 		m.Edited = true
+		m.Edits++
 	case c.Kind == KindDeleted:
 		m.empty()
 		m.DeletedBy = by
@@ -41,6 +42,7 @@ func (m *Message) empty() {
 	m.File = nil
 	m.Forwarded = ""
 	m.Edited = false
+	m.Edits = 0
 	m.Reactions = nil
 	m.LinkPreview = nil
 	m.Replies = 0

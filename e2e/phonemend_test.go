@@ -122,7 +122,7 @@ func TestPhoneFindsAMemberThatReturnsAfterItsHostHasGone(t *testing.T) {
 	p.do("lacks", isBehind)
 }
 
-func TestDeletedMessageStaysDeletedAtAMemberThatHasMissedTheDeletion(t *testing.T) {
+func TestEditsAndDeletionsStayOnThePageAtAMemberThatHasMissedThem(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	second := h.village.laptop(2)
@@ -134,17 +134,27 @@ func TestDeletedMessageStaysDeletedAtAMemberThatHasMissedTheDeletion(t *testing.
 	p.mayAsk(other)
 	id := h.ana.writes("My PIN is 4711")
 	bruno.hearsFrom("Ana", "My PIN is 4711")
-	p.showsOnce("My PIN is 4711")
+	meeting := h.ana.writes("We meet at 6")
+	h.ana.order(map[string]string{"edit": meeting, "text": "We meet at 7"})
+	h.ana.writes("See you")
+	bruno.hearsFrom("Ana", "See you")
+	p.showsOnce("My PIN is 4711", "We meet at 7")
 	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
 	second.kill()
 	h.ana.order(map[string]string{"delete": id})
+	h.ana.order(map[string]string{"edit": meeting, "text": "We meet at 8"})
 	p.do("lacks", row("My PIN is 4711"))
+	p.showsOnce("We meet at 8")
 	h.host.kill()
 
 	second.up()
 	second.attach("Bruno").writes("I am back")
-	p.showsOnce("I am back")
+	p.showsOnce("We meet at 8", "I am back")
 	p.do("lacks", row("My PIN is 4711"))
+
+	h.host.up()
+	h.host.attach("Ana").order(map[string]string{"edit": meeting, "text": "We meet at 9"})
+	p.showsOnce("We meet at 9")
 }
 
 func TestPhoneUsesItsEarlierCodeAtAMemberThatHasMissedTheNewOne(t *testing.T) {

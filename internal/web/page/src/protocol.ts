@@ -143,6 +143,8 @@ export interface Row {
   tag?: string;
   face?: Face;
   clock?: string;
+  /** How many edits of the message the node has. */
+  edits?: number;
   /** The tooltip: the full timestamp, and who has read the message. */
   tip?: string;
   mine?: boolean;

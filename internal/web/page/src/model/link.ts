@@ -15,6 +15,7 @@ import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
 import { allTaken, dropAll, flush, loadOutbox, sending, unsent } from "./outbox";
 import { noteRemovals } from "./removals";
+import { hasRestored } from "./revisions";
 import { common, saved, savedInTab } from "./saved";
 import { reason, standalone, state, toast, touch, update } from "./state";
 import { applyView, expectOtherServer, setHead } from "./view";
@@ -472,7 +473,8 @@ function enter(channel: Channel, entered: Entered, host: string) {
 async function moveOver(channel: Channel) {
   let text = state.text; // a draft moves too, once it has stopped changing
   const isBusy = () => !!(state.about || state.sheet || state.at || wanted);
-  const calm = () => state.online && allTaken() && state.text === text && !isBusy() && state.lacked.length === 0; // a move loses the notice
+  const isServerBehind = () => state.lacked.length > 0 || hasRestored(state.rows); // a move would lose what the page knows
+  const calm = () => state.online && allTaken() && state.text === text && !isBusy() && !isServerBehind();
   const isOwnOnline = (server: Server) => idOf(server) === idOf(own) && !server.mailbox && !server.offline;
   const listed = () => saved.get<Server[]>("others")?.some(isOwnOnline);
   for (let reachable = false; ; ) {

@@ -9,6 +9,7 @@ import { loseOriginal, savedText } from "./compose";
 import { noteView, showCopy, takeCopy } from "./copy";
 import { expireMissed, miss } from "./missed";
 import { flush, settle } from "./outbox";
+import { forgetRevisions, rememberRevisions, withNewestRevision } from "./revisions";
 import { saved } from "./saved";
 import { reason, state, toast, update } from "./state";
 
@@ -18,15 +19,13 @@ const retryMs = 1000;
 let newsTimer = 0;
 /** Identifies the newest messages that the previous servers have shown, until the next server has sent its rows. */
 let expected: string[] | undefined;
-/** The notices with which the previous servers have shown deleted messages, by key. The next server may lack the deletions. */
-const deletions = new Map<string, Row["note"]>();
 
 export function setHead(head: Head): void {
   if (head.room !== state.head.room) {
     update({ text: savedText(head.room), about: undefined, at: undefined, seeksEnd: false });
     update({ rows: [], docked: [], lacked: [] });
     expected = undefined;
-    deletions.clear();
+    forgetRevisions();
     saved.set("room", head.room);
   }
   if (!head.room) update({ listing: true });
@@ -54,19 +53,12 @@ export function applyView(view: View): void {
 
 /** Notes that the next rows come from another server, which may not have met the previous one recently. */
 export function expectOtherServer(): void {
-  for (const row of state.rows) if (row.deleted) deletions.set(row.key, row.note);
+  rememberRevisions(state.rows);
   const { newer, timer } = state.head; // a message with a timer may have disappeared
   if (newer || timer) return;
   // The user's own message may be resent, and then says nothing about the messages before it.
   const newest = [messageIds(state.rows).pop(), messageIds(state.rows.filter((row) => !row.mine)).pop()];
   expected ??= [...new Set([...state.lacked, ...newest.flatMap((id) => id ?? [])])];
-}
-
-/** Returns the row without its content if a previous server has shown the message as deleted. */
-function keepDeleted(row: Row): Row {
-  if (row.deleted || !deletions.has(row.key)) return row;
-  const { key, kind, name, tag, face, clock, mine, clientId, first, last, tail } = row;
-  return { key, kind, name, tag, face, clock, mine, clientId, first, last, tail, deleted: true, note: deletions.get(key) };
 }
 
 /** Identifies the messages among rows. A resent message has another key, but the same client ID. */
@@ -103,7 +95,9 @@ function applyChanges(view: View) {
   const { rows: before, head } = state;
   if (view.head) setHead(view.head);
   if (view.rows) {
-    const rows = view.rows.flatMap((row) => (Array.isArray(row) ? before.slice(row[0], row[0] + row[1]) : keepDeleted(row)));
+    const rows = view.rows.flatMap((row) =>
+      Array.isArray(row) ? before.slice(row[0], row[0] + row[1]) : withNewestRevision(row),
+    );
     if (state.online && head.room === state.head.room && !head.newer && !state.head.newer) announce(before, rows);
     update({ rows });
     checkLacked(before, rows);
