@@ -198,7 +198,7 @@ func TestPhoneHoldsBackMessagesAtAMemberThatHasMissedARemoval(t *testing.T) {
 	second.kill()
 	third.kill()
 	h.host.command("members", "remove", "lobby", "Celia")
-	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/removals") && !value.includes('"count":0'))`)
+	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/removals") && value !== "{}")`)
 	h.host.kill()
 	second.up()
 	bruno := second.attach("Bruno")

@@ -61,6 +61,29 @@ func TestRoomNamesARemovedVoterOnlyIfItCannotDoWithout(t *testing.T) {
 	})
 }
 
+func TestRemovalsMadeApartShareAnIDOnlyIfTheyRemoveTheSameMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan", "Eva")
+		ana, bob := nodes[0], nodes[1]
+		ana.promote(bob)
+		switchOff(nodes...)
+		removes := func(r *rig, names ...string) (ids []string) {
+			r.workAlone(func() {
+				for _, name := range names {
+					r.succeeds(r.RemoveMember(t.Context(), lobby, name))
+				}
+				ids = r.Removals(t.Context(), lobby)
+			})
+			return ids
+		}
+		atAna, atBob := removes(ana, "Cid", "Dan"), removes(bob, "Cid", "Eva")
+		if len(atAna) != 2 || len(atBob) != 2 || atAna[0] != atBob[0] || atAna[1] == atBob[1] {
+			t.Errorf("Ana knows the removals %v, and Bob %v", atAna, atBob)
+		}
+	})
+}
+
 // A creator with a released version writes this kind of entry.
 func TestRemoveEntryStillEndsAMembership(t *testing.T) {
 	t.Parallel()

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"crypto/ecdh"
+	"fmt"
 	"net"
 
 	"tertulia/chat"
@@ -83,14 +84,19 @@ func (n *Node) OfflinePageServers(ctx context.Context, roomID string) []chat.Pag
 	return n.phones.OfflineServers(ctx, roomID)
 }
 
-// RemovalCount returns how many removals of a member this node knows in a room. By comparing two nodes' counts, a page
-// notices that one of them would pass messages on to a removed member.
-func (n *Node) RemovalCount(ctx context.Context, roomID string) int {
+// Removals returns a short id for each removal of a member that this node knows in a room. The list is never nil. By
+// comparing two nodes' lists, a page notices that one of them would pass messages on to a removed member.
+func (n *Node) Removals(ctx context.Context, roomID string) []string {
+	const keyBytes = 4
+	ids := []string{}
 	r, err := n.rooms.Find(ctx, roomID)
 	if err != nil {
-		return 0
+		return ids
 	}
-	return r.View().RemovalCount
+	for _, id := range r.View().RemovalIDs {
+		ids = append(ids, fmt.Sprintf("%x/%d", id.Device[:keyBytes], id.Earlier))
+	}
+	return ids
 }
 
 // Members lists the devices that may write in a room.

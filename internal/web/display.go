@@ -31,7 +31,7 @@ type display struct {
 
 	offline     []chat.PageServer // as last sent with others
 	mailboxAway bool              // as last sent with others
-	removals    int               // as last sent with others
+	removals    []string          // as last sent with others
 
 	adaptsBeats bool          // the page supports a change of the heartbeat interval
 	crowd       int           // see [minCrowd]
@@ -145,20 +145,20 @@ func (d *display) sendUpdate(u *view.Update) {
 }
 
 // sendFailoverServers sends the page the list of servers that it can fail over to, initially and whenever the list,
-// the state of the mailboxes or the number of removals changes.
+// the state of the mailboxes or the known removals change.
 func (d *display) sendFailoverServers(mailboxes []chat.Mailbox) {
 	servers, offline := d.node.PageServers(d.ctx, d.RoomID), d.node.OfflinePageServers(d.ctx, d.RoomID)
 	isOnline := func(m chat.Mailbox) bool { return m.Online }
 	mailboxAway := len(mailboxes) > 0 && !slices.ContainsFunc(mailboxes, isOnline)
 	sameServers := slices.Equal(servers, d.others) && slices.Equal(offline, d.offline)
-	removals := d.node.RemovalCount(d.ctx, d.RoomID)
-	if d.looks > 0 && sameServers && mailboxAway == d.mailboxAway && removals == d.removals {
+	removals := d.node.Removals(d.ctx, d.RoomID)
+	if d.looks > 0 && sameServers && mailboxAway == d.mailboxAway && slices.Equal(removals, d.removals) {
 		return
 	}
 	d.others, d.offline = servers, offline
 	d.mailboxAway = mailboxAway
 	d.removals = removals
-	list := others{MailboxAway: mailboxAway, Removals: &removals}
+	list := others{MailboxAway: mailboxAway, Removals: removals}
 	for i, s := range slices.Concat(servers, offline) {
 		list.Servers = append(list.Servers, otherServer{
 			Origin:  s.Origin,

@@ -216,8 +216,8 @@ type entered struct {
 	Menu []view.Choice `json:"menu,omitempty"`
 	// A warning that the code ends soon. The page shows it once each time that it is loaded.
 	Notice string `json:"notice,omitempty"`
-	// Without `Door.mine`: how many removals of a member the node knows. Versions up to 0.4.0 leave it out.
-	Removals *int `json:"removals,omitempty"`
+	// Without `Door.mine`: an id for each removal of a member that the node knows. Versions up to 0.4.0 leave it out.
+	Removals []string `json:"removals,omitzero"`
 }
 
 // refusal is an error in the reader's language.
@@ -241,7 +241,7 @@ type others struct {
 
 	MailboxAway bool `json:"mailboxAway,omitempty"` // the room has mailboxes, and none of them is online
 	// The current value of `Entered.removals`.
-	Removals *int `json:"removals,omitempty"`
+	Removals []string `json:"removals,omitzero"`
 }
 
 type otherServer struct {

@@ -43,7 +43,7 @@ type Node interface {
 	Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error)
 	PageServers(ctx context.Context, room string) []chat.PageServer
 	OfflinePageServers(ctx context.Context, room string) []chat.PageServer
-	RemovalCount(ctx context.Context, room string) int
+	Removals(ctx context.Context, room string) []string
 	PageTunnels() <-chan chat.PageTunnel
 	ForwardsPages() bool
 	WebPeers() http.Handler

@@ -108,12 +108,25 @@ func (g *Graph) EverWent(d ordering.DeviceKey) bool {
 	})
 }
 
-// RemovalCount returns how many entries of the graph remove a device, with or without effect.
-func (g *Graph) RemovalCount() (count int) {
-	for range g.members.where(g.members.all, (*fact).removes) {
-		count++
+// RemovalID identifies the removal of a device. Concurrent entries that remove the same device share it.
+type RemovalID struct {
+	Device  ordering.DeviceKey
+	Earlier int // how many removals of Device the entry has in its causal past
+}
+
+// RemovalIDs returns the id of each entry that removes a device, with or without effect.
+func (g *Graph) RemovalIDs() (ids []RemovalID) {
+	m := &g.members
+	for _, removal := range m.where(m.all, (*fact).removes) {
+		id := RemovalID{Device: removal.device}
+		for _, earlier := range m.of(removal.past, removal.device) {
+			if earlier.removes() {
+				id.Earlier++
+			}
+		}
+		ids = append(ids, id)
 	}
-	return count
+	return ids
 }
 
 // AdmittedSinceLeave reports whether the member d was admitted after the first Leave that follows the entry from in its

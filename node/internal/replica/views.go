@@ -299,7 +299,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Reinstated = g.Reinstated()
 	v.RemovedAgain = g.RemovedAgain()
 	v.AdmittedInVain = g.AdmittedInVain()
-	v.RemovalCount = g.RemovalCount()
+	v.RemovalIDs = g.RemovalIDs()
 	v.Missed = vs.missedDevices(v)
 	vs.addMissedDepartures(v)
 	v.LostInvite = vs.lostInvite(v)
@@ -340,7 +340,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Reinstated = old.Reinstated
 	v.RemovedAgain = old.RemovedAgain
 	v.AdmittedInVain = old.AdmittedInVain
-	v.RemovalCount = old.RemovalCount
+	v.RemovalIDs = old.RemovalIDs
 	v.Missed = old.Missed
 	v.LostInvite = old.LostInvite
 	v.Uninvited = old.Uninvited

@@ -100,8 +100,8 @@ type View struct {
 	LostInvite *dag.LostInvite
 	// RemovedAgain is the result of dag.Graph.RemovedAgain.
 	RemovedAgain map[ordering.DeviceKey]int64
-	// RemovalCount is the result of dag.Graph.RemovalCount.
-	RemovalCount int
+	// RemovalIDs is the result of dag.Graph.RemovalIDs.
+	RemovalIDs []dag.RemovalID
 	// AdmittedInVain is the result of dag.Graph.AdmittedInVain.
 	AdmittedInVain map[ordering.DeviceKey]uint64
 	// Uninvited has the members that came in through a device after that device's removal, and need a new invite. The

@@ -267,8 +267,8 @@ export interface Entered {
   menu?: MenuItem[];
   /** A warning that the code ends soon. The page shows it once each time that it is loaded. */
   notice?: string;
-  /** Without `Door.mine`: how many removals of a member the node knows. Versions up to 0.4.0 leave it out. */
-  removals?: number;
+  /** Without `Door.mine`: an id for each removal of a member that the node knows. Versions up to 0.4.0 leave it out. */
+  removals?: string[];
 }
 
 /** Refusal is an error in the reader's language. */
@@ -340,7 +340,7 @@ export interface Others {
   /** the room has mailboxes, and none of them is online */
   mailboxAway?: boolean;
   /** The current value of `Entered.removals`. */
-  removals?: number;
+  removals?: string[];
 }
 
 export interface Notification {

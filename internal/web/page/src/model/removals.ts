@@ -6,17 +6,15 @@ import { update } from "./state";
 /** How long the page waits for a removal. The only computer that has it may be lost. */
 const waitMs = 7 * 24 * 3600_000;
 
-interface Known {
-  /** The highest number of removals that a node has reported. */
-  count: number;
-  /** When a node last reported that number. */
-  at: number;
-}
-
-/** Takes the number of removals that the current node knows, if its version reports one. */
-export function noteRemovals(count: number | undefined): void {
-  const known = saved.get<Known>("removals");
-  const lacksRemoval = count !== undefined && !!known && count < known.count && Date.now() - known.at < waitMs;
-  if (count !== undefined && !lacksRemoval) saved.set("removals", { count, at: Date.now() });
-  update({ lacksRemoval });
+/** Takes the ids of the removals that the current node knows, if its version reports them. */
+export function noteRemovals(ids: string[] | undefined): void {
+  if (!ids) {
+    update({ lacksRemoval: false });
+    return;
+  }
+  const now = Date.now();
+  const reportedAt = saved.get<Record<string, number>>("removals") ?? {};
+  const lacked = Object.entries(reportedAt).filter(([id, at]) => !ids.includes(id) && now - at < waitMs);
+  saved.set("removals", Object.fromEntries([...lacked, ...ids.map((id) => [id, now])]));
+  update({ lacksRemoval: lacked.length > 0 });
 }
