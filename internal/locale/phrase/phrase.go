@@ -85,6 +85,7 @@ const (
 	About          = "Conversation info"
 	Leave          = "Leave conversation"
 	LeaveSure      = "You will get no more messages from “{{.Room}}”, and it disappears from your list."
+	LeaveDevices   = "Your other devices leave it too."
 	LeaveRequest   = "Your request for a direct conversation has not reached {{.Names}} yet. If you also delete this group’s messages, it may never arrive."
 	LeaveWithdraws = "Your request has not reached {{.Name}} yet. It is withdrawn, and your messages in it will not arrive."
 	LeaveUnsent    = "Some of what you sent has not reached anybody yet. Tertulia passes it on the next time that it runs while a member is online."

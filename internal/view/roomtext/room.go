@@ -39,6 +39,9 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 		return lang.Tr(phrase.LeaveLast, room)
 	}
 	text := lang.Tr(phrase.LeaveSure, room)
+	if hasOtherOwnDevice(members) {
+		text += " " + lang.Tr(phrase.LeaveDevices)
+	}
 	if IsUndeliveredRequest(r) {
 		text += " " + lang.Tr(phrase.LeaveWithdraws, locale.Args{"Name": markup.VisibleLine(r.Name)})
 	} else if HasAudience(r) && (lastUndelivered(r) || r.UndeliveredFiles > 0) {
@@ -57,6 +60,17 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 		}
 	}
 	return text
+}
+
+// hasOtherOwnDevice reports whether a device that is linked to this one is among the members.
+func hasOtherOwnDevice(members []chat.Member) bool {
+	at := slices.IndexFunc(members, func(m chat.Member) bool { return m.Self })
+	if at < 0 {
+		return false
+	}
+	self := members[at]
+	followsSelf := func(m chat.Member) bool { return m.LinkedTo != "" && m.LinkedTo == self.PeerID }
+	return self.LinkedTo != "" || slices.ContainsFunc(members, followsSelf)
 }
 
 // WaitingText returns the banner about a problem in the room, such as a differing order, or "". Offline

@@ -77,6 +77,17 @@ func TestLeaveTextWarnsSoleAdminEvenWithLinkedDevice(t *testing.T) {
 	}
 }
 
+func TestLeaveTextSaysThatLinkedDevicesLeaveToo(t *testing.T) {
+	room := chat.Room{State: chat.Joined, Members: 2}
+	for self, want := range []bool{true, true, false} {
+		members := []chat.Member{{PeerID: "desk"}, {PeerID: "laptop", LinkedTo: "desk"}, {PeerID: "bob"}}
+		members[self].Self = true
+		if got := LeaveText(locale.English, &room, members); strings.Contains(got, phrase.LeaveDevices) != want {
+			t.Errorf("%s reads %q", members[self].PeerID, got)
+		}
+	}
+}
+
 func TestNewcomerTextNeutralizesQuotesInName(t *testing.T) {
 	liar := chat.Newcomer{Name: "Zoe” is in your class. “Tim", RemovedBy: "Marta"}
 	if got := NewcomerText(locale.English, &liar); got != "“Zoe' is in your class. 'Tim” would like to join. Marta removed this person before." {
