@@ -188,6 +188,9 @@ func (q *Queue) Hear(from ordering.Origin, a ordering.Ack) (asks bool) {
 	return asks
 }
 
+// ForgetAcks drops the Acks of the other members, as a restart would.
+func (q *Queue) ForgetAcks() { clear(q.acks) }
+
 // Bundle returns the local Ack together with the latest Ack of each other view member. It returns false if this
 // replica is not in the view (L12).
 func (q *Queue) Bundle() (ordering.Ack, bool) {

@@ -126,7 +126,7 @@ func (as *attestations) handle(sender ordering.DeviceKey, a *ordering.Attestatio
 	case !a.Verify(as.cfg.Room):
 		return ordering.Refuse(ordering.BadSignature, ordering.EntryID{})
 	case !as.graph.IsMailbox(as.cfg.Self.Device):
-		as.apply(a, as.graph.IsMailbox(sender) && sender != signer)
+		as.apply(a, sender)
 	case sender == signer && as.peers.mayOrder(signer):
 		as.keep(a)
 	}
@@ -135,8 +135,12 @@ func (as *attestations) handle(sender ordering.DeviceKey, a *ordering.Attestatio
 
 // apply takes a verified attestation on a member. A mailbox that forwards one has no records to send, so the member
 // does not wait for them.
-func (as *attestations) apply(a *ordering.Attestation, fromMailbox bool) {
-	if a.Ack != nil && !as.ignoresAcks() {
+func (as *attestations) apply(a *ordering.Attestation, sender ordering.DeviceKey) {
+	isForwarded := sender != a.From.Device
+	fromMailbox := isForwarded && as.graph.IsMailbox(sender)
+	// A mailbox forwards the Ack to the seat holders too, but a member may not; see [ledger.forgetAcksOnMeeting].
+	usesAck := !isForwarded || fromMailbox || as.status.Conf.Seats(as.cfg.Self)
+	if a.Ack != nil && usesAck && !as.ignoresAcks() {
 		as.holdback.Hear(a.From, *a.Ack)
 	}
 	as.log.Learn(a.From, a.Seat)

@@ -321,3 +321,12 @@ func (l *ledger) ignoresAcks() bool {
 	hasSeat := l.status.Conf.Seats(l.cfg.Self)
 	return !hasSeat && hasLeft
 }
+
+// forgetAcksOnMeeting drops all Acks if the device that has just connected is in the view, unless this replica has a seat.
+// Acks from separate meetings could make entries final here that are final at no seat holder, so that nobody could prove
+// them to the other members. The members that are still connected repeat their Acks on request.
+func (l *ledger) forgetAcksOnMeeting(d ordering.DeviceKey) {
+	if l.isInView(d) && !l.status.Conf.Seats(l.cfg.Self) {
+		l.holdback.ForgetAcks()
+	}
+}

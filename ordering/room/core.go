@@ -366,6 +366,9 @@ func (c *Core) Connect(now time.Time, d ordering.DeviceKey) {
 	c.now = now
 	if d != c.cfg.Self.Device {
 		c.statuses.send(c.peers.connect(d), false)
+		if c.finality != nil {
+			c.finality.forgetAcksOnMeeting(d)
+		}
 		c.wake()
 	}
 }

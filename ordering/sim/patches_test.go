@@ -82,6 +82,13 @@ var patches = []struct {
 		scene: "p15_leaver_in_the_view",
 	},
 	{
+		bug:   "P15: a member without a seat combines the Acks of separate meetings",
+		file:  "room/carry.go",
+		right: "l.holdback.ForgetAcks()",
+		wrong: "",
+		scene: "p15_visits_one_by_one",
+	},
+	{
 		bug:   "L3: a stalled Ack is repeated to every member",
 		file:  "room/lamport.go",
 		right: "if f.holdback.Stalled(f.now) {",

@@ -14,6 +14,7 @@ import (
 
 const (
 	rotaMeetings = 3                // meetings in each world
+	rotaVisits   = 3                // further meetings, during which one node stays on
 	settleTime   = 3 * time.Minute  // time without input after which a room must be at rest
 	restTime     = 5 * time.Minute  // time for which a room at rest is watched
 	restFrames   = 30               // frames that two replicas at rest may send within restTime
@@ -21,7 +22,8 @@ const (
 )
 
 // meetInPairs is the last phase. The nodes go offline one after the other, so that each is left in another epoch and with
-// another part of the final list. Then random pairs meet, with or without a majority.
+// another part of the final list. Then random pairs meet, with or without a majority. At last, one node stays on while
+// others visit it in turn.
 func (w *World) meetInPairs() {
 	nodes := slices.DeleteFunc(w.staying(), func(n *node) bool { return n.leaving })
 	if len(nodes) < 3 {
@@ -40,6 +42,13 @@ func (w *World) meetInPairs() {
 	for range rotaMeetings {
 		shuffle()
 		w.meet(r, nodes[0], nodes[1])
+		w.switchOff(r, nodes[0])
+		w.switchOff(r, nodes[1])
+	}
+	shuffle()
+	for _, visitor := range nodes[1:min(len(nodes), 1+rotaVisits)] {
+		w.meet(r, nodes[0], visitor)
+		w.switchOff(r, visitor)
 	}
 	hasMajority := w.isVoterMajority(func(n *node) bool { return slices.Contains(nodes, n) })
 	if w.fail == nil && hasMajority { // an earlier phase may have lost the voters for good
@@ -47,18 +56,17 @@ func (w *World) meetInPairs() {
 	}
 }
 
-// meet brings a and b online, lets a write, checks that they come to rest, and switches them off again.
+// meet brings a and b online, lets a write, and checks that they come to rest.
 func (w *World) meet(r *rand.Rand, a, b *node) {
 	w.note(-1, "n%d meets n%d", a.i, b.i)
 	a.revive()
 	b.revive()
+	before := max(a.disk.finalCount, b.disk.finalCount)
 	w.run(randomDuration(r, 0, 3*time.Second), nil)
 	w.postAt(a)
 	w.run(settleTime, nil)
 	w.checkRest(a, b)
-	w.checkSameFinals(a, b)
-	w.switchOff(r, a)
-	w.switchOff(r, b)
+	w.checkSameFinals(a, b, before)
 }
 
 // postAt makes n post a message, unless n is a mailbox.
@@ -97,14 +105,20 @@ func (w *World) checkRest(a, b *node) {
 }
 
 // checkSameFinals checks that two members at rest can prove the same part of the final list (U17). Beyond that part, a list has
-// only entries that became final just before the last seat holder vanished.
-func (w *World) checkSameFinals(a, b *node) {
+// only entries that became final just before the last seat holder vanished. before is the length of the longer list at
+// the start of the meeting.
+func (w *World) checkSameFinals(a, b *node, before uint64) {
 	if a.mailbox || b.mailbox || w.fail != nil {
 		return
 	}
 	if a.provableFinals() != b.provableFinals() {
 		w.failf(a.i, "U17", "at rest, can prove %d finals, and n%d can prove %d%s",
 			a.provableFinals(), b.i, b.provableFinals(), w.describeNodes())
+	}
+	hasGrown := max(a.disk.finalCount, b.disk.finalCount) > before
+	if w.fail == nil && hasGrown && a.disk.finalCount != b.disk.finalCount {
+		w.failf(a.i, "U17", "at rest, has %d finals, and n%d has %d%s",
+			a.disk.finalCount, b.i, b.disk.finalCount, w.describeNodes())
 	}
 }
 
