@@ -1,6 +1,7 @@
 package weeks
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -157,10 +158,12 @@ func planRota(seed uint64) story {
 	return p.story
 }
 
-// shift plans that one member's computer starts, and that another one joins it later.
+// shift plans that one member's computer starts or is still on, and that another one joins it later.
 func (p *planner) shift() {
-	ofMembers := filter(sortedKeys(p.running), func(d string) bool { return slices.Contains(p.members[rotaRoom], personOf(d)) })
-	first := p.pick(ofMembers...)
+	isOfMember := func(d string) bool { return slices.Contains(p.members[rotaRoom], personOf(d)) }
+	isRunning := func(d string) bool { return p.running[d] }
+	ofMembers := filter(sortedKeys(p.running), isOfMember)
+	first := cmp.Or(p.pick(filter(ofMembers, isRunning)...), p.pick(ofMembers...))
 	p.ensureRunning(first)
 	p.act(first)
 	others := without(sortedKeys(p.running), first)
@@ -172,7 +175,7 @@ func (p *planner) shift() {
 	case !p.oneIn(8):
 		p.ensureRunning(p.pick(others...))
 	}
-	running := filter(sortedKeys(p.running), func(d string) bool { return p.running[d] })
+	running := filter(sortedKeys(p.running), isRunning)
 	if p.oneIn(2) {
 		p.add(everybody, "compare")
 	} else {
@@ -185,10 +188,23 @@ func (p *planner) shift() {
 			p.add(everybody, "rest", p.pick("1m", "1m", "10m"))
 		}
 	}
+	if isOfMember(first) && p.oneIn(2) {
+		p.endVisit(without(running, first))
+		return
+	}
 	if p.oneIn(5) {
 		p.add(p.pick(running...), "crash")
 	}
 	p.endShift(p.pick(running...), p.pick("20m", "3h", "30h", "72h"))
+}
+
+// endVisit plans that the visitors stop, while the other computer stays on for the next shift.
+func (p *planner) endVisit(visitors []string) {
+	for _, visitor := range visitors {
+		p.add(visitor, p.pick("quit", "quit", "crash"))
+		p.running[visitor] = false
+	}
+	p.add(everybody, "wait", connectTime.String())
 }
 
 // act plans a few actions of the given running devices.
