@@ -44,6 +44,32 @@ func TestRestoredDeviceRecoversDirectRoomCreatedAfterBackup(t *testing.T) {
 	}
 }
 
+func TestRestoredDeviceInheritsTheVoteInADirectRoomThatItsBackupLacks(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		backup := bob.backup()
+		room, _ := ana.writeTo("Bob", "hello")
+		bob.untilDirect(room, chat.WaitRequest, "hello")
+		bob.succeeds(bob.AnswerRequest(t.Context(), room, true))
+		must(bob.Send(t.Context(), chat.Draft{Room: room, Text: "hi"}))(t)
+		time.Sleep(time.Minute)
+		switchOff(ana) // the vote passes to Bob
+		time.Sleep(time.Minute)
+
+		bob = bob.restoredFrom(backup)
+		switchOn(ana)
+		must(ana.Send(t.Context(), chat.Draft{Room: room, Text: "still there?"}))(t)
+		time.Sleep(time.Minute)
+		for _, r := range []*rig{ana, bob} {
+			if state := r.untilDirect(room, "", "hello", "hi", "still there?"); state.HasTentative() {
+				t.Errorf("%s has tentative messages", r.NodeID())
+			}
+		}
+	})
+}
+
 func TestARestoredDeviceLearnsThatItHasLeft(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob", "Eva")

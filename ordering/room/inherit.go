@@ -21,6 +21,9 @@ type inheritance struct {
 	witnesses map[ordering.DeviceKey]bool // the peers that this replica has caught up with
 }
 
+// SetPredecessor sets [Config.Predecessor] on a running Core.
+func (c *Core) SetPredecessor(predecessor ordering.Origin) { c.cfg.Predecessor = predecessor }
+
 // awaitsInheritance reports whether the predecessor has the only vote. A blank log, as on a disk that is being fetched
 // again, says nothing about that.
 func (l *ledger) awaitsInheritance() bool {

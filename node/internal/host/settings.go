@@ -8,6 +8,7 @@ const (
 	SettingInstance = "instance"
 	SettingKept     = "instance/" // + room id: the instance that overrides the default in this room
 	SettingCopied   = "copied/"   // + room id: the Raft term when this directory was found to be a copy, in decimal
+	SettingOriginal = "original"  // the default instance of the directory of which this one is a copy
 	SettingHeirOf   = "heir/"     // + room id: the instance of the original of this copied directory
 	SettingLeaving  = "leaving/"  // + room id: set while a Leave entry that a restore has undone or delayed must be written
 	SettingMachine  = "machine"

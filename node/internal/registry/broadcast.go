@@ -48,8 +48,13 @@ func (g *Registry) BroadcastHealth() {
 // because the original may have written more and two writers must never share a chain.
 func (g *Registry) RenewCopiedInstance(ctx context.Context) error {
 	instance := &g.Host.Opened.Instance
+	original := *instance
 	rand.Read(instance[:])
-	put := map[string][]byte{host.SettingInstance: instance[:], host.SettingMachine: []byte(host.MachineID())}
+	put := map[string][]byte{
+		host.SettingInstance: instance[:],
+		host.SettingOriginal: original[:],
+		host.SettingMachine:  []byte(host.MachineID()),
+	}
 	for _, r := range g.All() {
 		v, id := r.View(), r.ID.String()
 		put[host.SettingKept+id] = nil

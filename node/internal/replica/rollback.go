@@ -117,6 +117,26 @@ func (r *Room) IsHeir(ctx context.Context) bool {
 	return err != nil || predecessor != ordering.Origin{}
 }
 
+// succeedOriginal makes a restored device the heir (P14) in a room that it had joined after the backup.
+func (j *joining) succeedOriginal(ctx context.Context) error {
+	instance, err := j.Host.Store.Get(ctx, host.SettingOriginal)
+	if len(instance) != ordering.InstanceSize {
+		return err
+	}
+	original := ordering.Origin{Device: j.Host.Device, Instance: ordering.Instance(instance)}
+	if j.state.core.Graph().Have()[original] == 0 {
+		return nil
+	}
+	if known, err := j.Host.PredecessorIn(ctx, j.ID); err != nil || known != (ordering.Origin{}) {
+		return err
+	}
+	if err := j.Host.Store.Put(ctx, host.SettingHeirOf+j.ID.String(), instance); err != nil {
+		return err
+	}
+	j.state.core.SetPredecessor(original)
+	return nil
+}
+
 // renew reloads the room if the instance id stored for it has changed.
 func (r *Room) renew() {
 	self, err := r.Host.OriginIn(r.ctx, r.ID)
