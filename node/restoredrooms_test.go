@@ -70,6 +70,33 @@ func TestRestoredDeviceInheritsTheVoteInADirectRoomThatItsBackupLacks(t *testing
 	})
 }
 
+func TestReadReceiptReachesARestoredDeviceThatCannotMakeTheMessageFinal(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		backup := ana.backup()
+		ana = ana.restoredFrom(backup)
+		time.Sleep(time.Minute)
+		switchOff(bob) // the vote passes to Ana
+		switchOn(bob)
+		time.Sleep(time.Minute)
+		id := ana.tell("from the first restore")
+		bob.untilFinal(id)
+		time.Sleep(receiptTime)
+		switchOff(bob)
+
+		ana = ana.restoredFrom(backup) // this instance is not the heir of the one that has the vote
+		switchOn(bob)
+		ana.untilShown(id)
+		bob.readAll()
+		ana.untilReadBy(id, "Bob")
+		if m := ana.untilShown(id); m.State == chat.Final {
+			t.Error("the message is final, so the test shows nothing")
+		}
+	})
+}
+
 func TestARestoredDeviceLearnsThatItHasLeft(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob", "Eva")

@@ -85,6 +85,17 @@ func (as *attestations) provableIndex() uint64 {
 	return as.provenIndex()
 }
 
+// provableToPeers is like provableIndex, but counts only up to the list of a peer that would ignore the proof.
+func (as *attestations) provableToPeers() uint64 {
+	index := as.provableIndex()
+	for _, v := range as.peers.instances() {
+		if s := as.peers.statusOf(v); s != nil && as.carriesOnlyDistrusted(v) {
+			index = min(index, s.FinalIndex)
+		}
+	}
+	return index
+}
+
 // hasUnseatedSigner reports whether the signer of the stored attestation has lost its seat. A member that has the record
 // of that change does not trust the attestation.
 func (as *attestations) hasUnseatedSigner() bool {

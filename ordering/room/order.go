@@ -64,7 +64,7 @@ func (c *Core) ProvableIndex() uint64 {
 	if c.peers.reachable(c.peers.leader()) {
 		return c.finality.list.Index()
 	}
-	return c.finality.attestations.provableIndex()
+	return c.finality.attestations.provableToPeers()
 }
 
 // Order returns the current ordering state.
