@@ -302,11 +302,12 @@ func majorityHint(w chat.Warning) string {
 }
 
 func removedVotersHint(w chat.Warning) string {
-	who := "The node that created the room"
+	who := "the node that created the room"
 	if w.Creator {
-		who = "This node"
+		who = "this node"
 	}
-	return fmt.Sprintf("People can keep sending messages. %s can continue without that vote: tertulia rooms recover %.12s",
+	return fmt.Sprintf("People can keep sending messages. If that computer will not be online again, "+
+		"%s can continue without its vote: tertulia rooms recover %.12s",
 		who, w.RoomID)
 }
 

@@ -140,7 +140,7 @@ func joinPending(w chat.Waiting) string {
 		return "The members that answer have an older Tertulia." + joiningContinues + "one of them updates it."
 	case chat.WaitCreator:
 		return "Only an administrator can let you in again: " + List(w.Members) + "." +
-			joiningContinues + "your request has reached one who knows of your removal."
+			joiningContinues + "one who knows of your removal lets you in."
 	case chat.WaitApproval:
 		return approval(w) + joiningContinues + "one lets you in."
 	case chat.WaitMailbox:
@@ -225,6 +225,8 @@ func RoomWaiting(r *chat.Room) string {
 	switch {
 	case hasMessage && r.Last.Received > 1:
 		return text + "Your last message has been delivered."
+	case r.Waiting.Removed && !hasMessage:
+		return text + "You no longer share a room, so your request may never arrive."
 	case r.Waiting.Removed:
 		return text + "You no longer share a room, so your last message may never arrive."
 	case hasMessage && r.Last.File != nil && r.Online > 1:

@@ -38,7 +38,18 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 		"Own":   strconv.Itoa(w.OwnPort),
 		"File":  markup.VisibleLine(w.File),
 	})
-	return text + mailboxAdvice(lang, w)
+	return text + repairAdvice(lang, w) + mailboxAdvice(lang, w)
+}
+
+// repairAdvice returns the advice to append to a warning about an old voter. It starts with a space.
+func repairAdvice(lang locale.Language, w chat.Warning) string {
+	switch {
+	case w.Kind != chat.WarnOldVoter:
+		return ""
+	case w.Creator:
+		return " " + lang.Tr(phrase.OldVoterRepair)
+	}
+	return " " + lang.Tr(phrase.OldVoterAsk)
 }
 
 // mailboxAdvice returns the advice to append to a mailbox warning. Each sentence starts with a space.

@@ -88,6 +88,15 @@ func TestLeaveTextSaysThatLinkedDevicesLeaveToo(t *testing.T) {
 	}
 }
 
+func TestOldVoterWarningTellsTheCreatorToRepair(t *testing.T) {
+	for isCreator, want := range map[bool]string{true: phrase.OldVoterRepair, false: phrase.OldVoterAsk} {
+		warnings := []chat.Warning{{Kind: chat.WarnOldVoter, RoomID: "ab", Members: []string{"Bob"}, Creator: isCreator}}
+		if got := CauseText(locale.English, warnings, "ab"); !strings.HasSuffix(got, want) {
+			t.Errorf("it says %q, want %q at the end", got, want)
+		}
+	}
+}
+
 func TestNewcomerTextNeutralizesQuotesInName(t *testing.T) {
 	liar := chat.Newcomer{Name: "Zoe” is in your class. “Tim", RemovedBy: "Marta"}
 	if got := NewcomerText(locale.English, &liar); got != "“Zoe' is in your class. 'Tim” would like to join. Marta removed this person before." {
