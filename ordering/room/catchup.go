@@ -19,7 +19,7 @@ const (
 	feedAhead = 1024            // records sent beyond an observer's reported commit index
 	feedRetry = 2 * time.Second // timeout after which unconfirmed records are resent
 
-	maxRefusals = 10 // how often feedRetry doubles for an observer that refuses the records
+	maxRefusals = 10 // how often a retry interval doubles while records or a final list are refused
 )
 
 // feed sends committed records to observers (P5).
@@ -153,6 +153,8 @@ type snapshot struct {
 	failed  ordering.DeviceKey // the last peer whose fetch failed
 	retryAt time.Time          // earliest time of the next attempt
 	done    bool               // installed, or unusable
+
+	mismatches int // how many fetched lists had other hashes than the snapshot
 }
 
 // proceed advances the installation of the pending snapshot, if any.
@@ -274,7 +276,8 @@ func (in *install) ended(from ordering.DeviceKey, err error) {
 }
 
 // finish verifies the fetched list against the snapshot's two hashes and adds the installation to the Ready.
-// A quorum agreed on the snapshot, so a peer that sends a wrong list can only cause another fetch.
+// A quorum agreed on the snapshot, so a peer that sends a wrong list can only cause another fetch. The pause before
+// that fetch doubles, because no list will ever match if the snapshot is from the other side of a split.
 func (in *install) finish() {
 	hash, sources := in.list.OrderHash(), in.list.SourceHash()
 	hashes := make([]ordering.Hash, 0, len(in.order))
@@ -295,7 +298,8 @@ func (in *install) finish() {
 	}
 	if len(hashes) != len(in.order) || hash != in.state.OrderHash || sources != in.state.SourceHash {
 		in.order = nil
-		in.retryAt = in.now.Add(FetchRetry)
+		in.retryAt = in.now.Add(FetchRetry << min(in.mismatches, maxRefusals))
+		in.mismatches++
 		in.failed = in.from
 		return
 	}

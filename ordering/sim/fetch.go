@@ -93,6 +93,7 @@ func (n *node) fetchFinals(f room.FetchFinals) {
 	w := n.w
 	peer := n.w.nodeByDevice(f.From)
 	w.note(n.i, "  fetch finals after %d from n%d", f.After, peer.i)
+	w.stats.Messages++
 	n.roundTrip(peer, func() (runs []ordering.Run, handle func()) {
 		part := peer.disk.listed(peer.history(), f.After, 1+w.netRand.IntN(pageFinals))
 		if peer.seesAsFormer(n) {

@@ -89,6 +89,13 @@ var patches = []struct {
 		scene: "p15_visits_one_by_one",
 	},
 	{
+		bug:   "P8: a list that never matches the snapshot is fetched every 2 s",
+		file:  "room/catchup.go",
+		right: "in.mismatches++",
+		wrong: "",
+		scene: "p08_foreign_snapshot",
+	},
+	{
 		bug:   "L3: a stalled Ack is repeated to every member",
 		file:  "room/lamport.go",
 		right: "if f.holdback.Stalled(f.now) {",
