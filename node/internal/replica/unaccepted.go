@@ -107,7 +107,9 @@ func (s *strangers) removedAdmitter() ordering.DeviceKey {
 	hasAccepted := func(m dag.Member) bool {
 		isOther := m.Device != s.Host.Device && m.Device != r.admitter
 		holdsBoth := s.state.core.Holds(m.Device, r.cause) && s.state.core.Holds(m.Device, admit)
-		return isOther && holdsBoth && !slices.Contains(g.Strays(), m.Device) // a stray may be rejected too
+		mayHaveLostAdmit := m.Device == r.member && hasSeveralInstances(g, m.Device)
+		isStray := slices.Contains(g.Strays(), m.Device) // a stray may be rejected too
+		return isOther && holdsBoth && !mayHaveLostAdmit && !isStray
 	}
 	isAccepted := shares || slices.ContainsFunc(g.Members(), hasAccepted)
 	isOutside := s.state.meta.State != string(chat.Joined) && !s.state.asking()
@@ -115,6 +117,17 @@ func (s *strangers) removedAdmitter() ordering.DeviceKey {
 		s.setRejection(rejection{})
 	}
 	return s.rejection.admitter
+}
+
+// hasSeveralInstances reports whether a device has written more than one chain, as it does after a restore.
+func hasSeveralInstances(g *dag.Graph, d ordering.DeviceKey) bool {
+	chains := 0
+	for origin := range g.Have() {
+		if origin.Device == d {
+			chains++
+		}
+	}
+	return chains > 1
 }
 
 func (s *strangers) rejectionSetting() string { return host.SettingRejection + s.ID.String() }

@@ -292,6 +292,7 @@ func (w *world) checkDatabases() {
 	w.pass(3 * time.Second) // erasure follows the change of the screen
 	for _, d := range w.devices {
 		maps.Copy(permitted[d], w.permittedSecrets(d)) // a restored device may have fetched a message meanwhile
+		w.addTentativelyDeleted(d, permitted[d])
 	}
 	w.traceScreens() // a failure cannot do that after the nodes have stopped
 	w.stopAll()
@@ -300,6 +301,17 @@ func (w *world) checkDatabases() {
 			if err := checkSecrets("the table "+table+" of "+d.name, content, permitted[d]); err != nil {
 				w.fail("deleted or expired text is in no database", err)
 			}
+		}
+	}
+}
+
+// addTentativelyDeleted adds the secrets of the deleted messages in requests that can no longer arrive. Only a final deletion
+// erases a text from the disk, and the vote may be with the person who was asked.
+func (w *world) addTentativelyDeleted(d *device, to set[string]) {
+	for _, m := range w.messages() {
+		s := d.screens[m.room]
+		if len(m.deletions) > 0 && s.isActive() && s.isStrandedRequest() && s.HasTentative() {
+			m.addSecrets(to)
 		}
 	}
 }
