@@ -84,6 +84,35 @@ func TestRemovalsMadeApartShareAnIDOnlyIfTheyRemoveTheSameMember(t *testing.T) {
 	})
 }
 
+func TestRemovedVoterNeitherCountsNorReadsWhatItCannotDecrypt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob := nodes[0], nodes[1]
+		ana.succeeds(ana.SwitchOrder(t.Context(), lobby, chat.Leader))
+		time.Sleep(time.Minute)
+		switchOff(bob, nodes[2])
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+		id := ana.tell("after the removal")
+		switchOn(bob)
+		time.Sleep(time.Minute)
+		must(bob.Info(t.Context(), lobby, id))(t) // the records have brought the entry
+		bob.wantUnread(0)
+		if slices.ContainsFunc(bob.history(), func(m chat.Message) bool { return m.Unreadable }) {
+			t.Error("the removed member sees a placeholder")
+		}
+		bob.readAll()
+
+		bob.join(ana.invite(chat.InviteOptions{}))
+		bob.until("the message can be read", func() bool { return bob.untilShown(id).Text != "" })
+		time.Sleep(receiptTime)
+		bob.wantUnread(1)
+		if readers := ana.readersOfMessage(id); len(readers) > 0 {
+			t.Errorf("%q have read the message", readers)
+		}
+	})
+}
+
 // A creator with a released version writes this kind of entry.
 func TestRemoveEntryStillEndsAMembership(t *testing.T) {
 	t.Parallel()

@@ -55,6 +55,9 @@ type Entry struct {
 	Beside bool
 	// Quiet stores the line as already read.
 	Quiet bool
+	// UnreadOnceOpened keeps a line that cannot be decrypted out of the unread count. The line becomes unread if its key
+	// ever arrives, even if the user has read past it.
+	UnreadOnceOpened bool
 	// Record is the original object in the imported file, for a line of an archive.
 	Record []byte
 	// Expiry is set for a disappearing message. If the message is withheld, Commit removes the content from Line, as

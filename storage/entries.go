@@ -285,6 +285,9 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 			t.count(room, fewer)
 		}
 	}
+	if !o.Line.blanked {
+		t.markRevealedUnread(room, o.ID)
+	}
 	t.dropJoinPreviewsOf(room, place, st)
 	t.storeLinkWords(num, &o.Line)
 	t.words.Opened(num)

@@ -32,7 +32,7 @@ func firstFlag(x *Entry) readFlag {
 	switch {
 	case x.Quiet:
 		return flagIgnored
-	case x.Line != nil && x.Line.blanked:
+	case x.Line != nil && x.Line.blanked, x.UnreadOnceOpened:
 		return flagWithheld
 	}
 	return flagNone

@@ -25,7 +25,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	m := storedMessage(r, v, &row)
 	onPhone := h.addAuthor(ctx, v, &m, &row)
 	h.addContent(ctx, r, &m, &row, onPhone)
-	if row.Dismissed {
+	if row.Dismissed || v.Removed && m.Unreadable { // a removed device gets no more keys
 		m.Hide()
 	}
 	h.addResult(ctx, r, &m, &row)

@@ -291,6 +291,8 @@ func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 				Beside: a.Branch != ordering.Hash{},
 				Quiet:  r.lines.quiet(e),
 			}
+			// A removed voter still gets the records of a leader epoch, but no key for their messages.
+			s.UnreadOnceOpened = plain == nil && e.Kind.Encrypted() && r.isRemoved()
 			arrivedDeleted := s.Line != nil && e.Kind.Said() && s.Line.Empty()
 			s.Quiet = s.Quiet || arrivedDeleted || r.lines.writtenHere(e, s.Line, w.Authors)
 			r.pending.take(e, r.core.Graph())
