@@ -70,6 +70,43 @@ func TestRestoredDeviceInheritsTheVoteInADirectRoomThatItsBackupLacks(t *testing
 	})
 }
 
+func TestRestoredDeviceInheritsTheVoteAfterJoiningThroughAMemberThatMissedItsEarlierVisit(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		laptop := ana.linkNew("laptop")
+		backup := bob.backup()
+		time.Sleep(time.Minute)
+		switchOff(bob)
+		room, _ := ana.writeTo("Bob", "hello")
+		laptop.untilDirect(room, chat.WaitConsent, "hello")
+		time.Sleep(time.Minute)
+		switchOff(ana)
+		accepts := func(answer string) {
+			bob.untilDirect(room, chat.WaitRequest, "hello")
+			bob.succeeds(bob.AnswerRequest(t.Context(), room, true))
+			must(bob.Send(t.Context(), chat.Draft{Room: room, Text: answer}))(t)
+			time.Sleep(time.Minute)
+		}
+		switchOn(bob)
+		accepts("before the restore")
+		switchOff(laptop) // the vote passes to Bob
+
+		bob = bob.restoredFrom(backup)
+		switchOn(ana)
+		accepts("after the restore")
+		switchOff(ana)
+		switchOn(laptop)
+		time.Sleep(2 * time.Minute)
+		for _, r := range []*rig{bob, laptop} {
+			if state := r.untilDirect(room, "", "hello", "before the restore", "after the restore"); state.HasTentative() {
+				t.Errorf("%s has tentative messages", r.NodeID())
+			}
+		}
+	})
+}
+
 func TestReadReceiptReachesARestoredDeviceThatCannotMakeTheMessageFinal(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

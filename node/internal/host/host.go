@@ -119,7 +119,16 @@ func (h *Host) OriginIn(ctx context.Context, id ordering.RoomID) (ordering.Origi
 
 // PredecessorIn returns the earlier instance whose vote this node may inherit in a room (P14), or zero.
 func (h *Host) PredecessorIn(ctx context.Context, id ordering.RoomID) (ordering.Origin, error) {
-	instance, err := h.Store.Get(ctx, SettingHeirOf+id.String())
+	return h.storedInstance(ctx, SettingHeirOf+id.String())
+}
+
+// Original returns the default instance of the data directory of which this one is a copy, or zero.
+func (h *Host) Original(ctx context.Context) (ordering.Origin, error) {
+	return h.storedInstance(ctx, SettingOriginal)
+}
+
+func (h *Host) storedInstance(ctx context.Context, setting string) (ordering.Origin, error) {
+	instance, err := h.Store.Get(ctx, setting)
 	if len(instance) != ordering.InstanceSize {
 		return ordering.Origin{}, err
 	}

@@ -43,6 +43,12 @@ func (r *Room) load(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	r.original = ordering.Origin{}
+	if cfg.Predecessor == (ordering.Origin{}) {
+		if r.original, err = r.Host.Original(ctx); err != nil {
+			return err
+		}
+	}
 	cfg.Verify = r.Host.Signatures.VerifyRun
 	c := core.New(cfg, saved)
 	r.keys.Grants = nil

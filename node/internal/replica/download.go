@@ -105,9 +105,6 @@ func (j *joining) complete() {
 	if err := j.Host.Store.ClearPreview(j.state.ctx, j.ID); err != nil {
 		j.Log.Warn("could not clear the preview", "err", err)
 	}
-	if err := j.succeedOriginal(j.state.ctx); err != nil {
-		j.Log.Warn("could not note that this device was in the room before its restore", "err", err)
-	}
 	j.lines.changedFrom = chat.BeforeAll
 	j.emitState()
 	j.orphans.salvage()

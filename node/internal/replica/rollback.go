@@ -117,24 +117,17 @@ func (r *Room) IsHeir(ctx context.Context) bool {
 	return err != nil || predecessor != ordering.Origin{}
 }
 
-// succeedOriginal makes a restored device the heir (P14) in a room that it had joined after the backup.
-func (j *joining) succeedOriginal(ctx context.Context) error {
-	instance, err := j.Host.Store.Get(ctx, host.SettingOriginal)
-	if len(instance) != ordering.InstanceSize {
-		return err
+// succeedOriginal makes a restored device the heir (P14) in a room that it had joined after the backup, as soon as an entry
+// of the original shows that.
+func (r *Room) succeedOriginal() {
+	if r.original == (ordering.Origin{}) || r.core.Graph().Have()[r.original] == 0 {
+		return
 	}
-	original := ordering.Origin{Device: j.Host.Device, Instance: ordering.Instance(instance)}
-	if j.state.core.Graph().Have()[original] == 0 {
-		return nil
+	if err := r.Host.Store.Put(r.ctx, host.SettingHeirOf+r.ID.String(), r.original.Instance[:]); err != nil {
+		r.Log.Warn("could not note that this device was in the room before its restore", "err", err)
 	}
-	if known, err := j.Host.PredecessorIn(ctx, j.ID); err != nil || known != (ordering.Origin{}) {
-		return err
-	}
-	if err := j.Host.Store.Put(ctx, host.SettingHeirOf+j.ID.String(), instance); err != nil {
-		return err
-	}
-	j.state.core.SetPredecessor(original)
-	return nil
+	r.core.SetPredecessor(r.original)
+	r.original = ordering.Origin{}
 }
 
 // renew reloads the room if the instance id stored for it has changed.

@@ -90,6 +90,8 @@ type Room struct {
 	awaitsRecord  bool      // the last input was a pushed run that a leader is about to order
 	probeAt       time.Time // when to try the disk again
 	stop          func()    // stops Run; call only on the room's goroutine
+
+	original ordering.Origin // see [Room.succeedOriginal]; zero unless this device was restored, and is no heir here
 }
 
 // shared holds the core and the other values that are replaced while a room exists, for example when it reloads
@@ -475,6 +477,7 @@ func (r *Room) flush() {
 		if r.broken {
 			return
 		}
+		r.succeedOriginal()
 	}
 	r.joining.CheckProgress(r.Host.Now())
 	r.joining.PollAdmission(r.Host.Now())
