@@ -401,6 +401,9 @@ func overruledText(lang locale.Language, kind chat.Kind, line string) string {
 	if kind == chat.KindTimer {
 		return lang.Tr(phrase.TimerUndone, locale.Args{"Line": line})
 	}
+	if kind == chat.KindRenamed { // no administrator has a say in that
+		return lang.Tr(phrase.NameOutdated, locale.Args{"Line": line})
+	}
 	if kind.SetsValue() {
 		return lang.Tr(phrase.Outdated, locale.Args{"Line": line})
 	}

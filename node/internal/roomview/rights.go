@@ -111,6 +111,9 @@ func (v *View) RequireCreator(act string) error {
 	case made < 0:
 		return chat.Errorf(chat.CodeBusy, "This computer is still joining %s.", v.Meta.Name).
 			WithHint("Wait until the history has been downloaded.")
+	case v.Founder != v.Origin.Device && v.FirstOf(v.Founder) == v.FirstOf(v.Origin.Device):
+		return chat.Errorf(chat.CodeForbidden, "Only the computer that created %s can %s.", v.Meta.Name, act).
+			WithHint("Do this on your other computer.")
 	case v.Members[made].Device != v.Origin.Device:
 		return chat.Errorf(chat.CodeForbidden, "Only the member who created %s can %s.", v.Meta.Name, act).
 			WithHint("The creator is %s.", v.TitleOf(v.Members[made].Device))

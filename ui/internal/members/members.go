@@ -29,14 +29,14 @@ func (d *Dialogs) WithMembers(room string, use func([]chat.Member)) {
 			d.Notice.Fail(err)
 			return
 		}
-		use(chat.ByPerson(members))
+		use(byPerson(members))
 	})
 }
 
 // Follow calls use with a room's members whenever they may have changed, until the dialog s is closed.
 func (d *Dialogs) Follow(s *kit.Sheet, room string, use func([]chat.Member)) {
 	sheets.Follow(d.Host, s, func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) },
-		func(members []chat.Member) { use(chat.ByPerson(members)) })
+		func(members []chat.Member) { use(byPerson(members)) })
 }
 
 // ShowMembers opens a live list of a room's members. Clicking a member shows the details.
@@ -196,4 +196,17 @@ type Dialogs struct {
 // Node is the part of a node that the member dialogs use.
 type Node interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
+}
+
+// byPerson is like [chat.ByPerson], but marks the user as the creator only on the computer that created the room. A linked
+// computer cannot repair the order.
+func byPerson(members []chat.Member) []chat.Member {
+	isCreatorHere := slices.ContainsFunc(members, func(m chat.Member) bool { return m.Self && m.Creator })
+	people := chat.ByPerson(members)
+	for i := range people {
+		if people[i].Self {
+			people[i].Creator = isCreatorHere
+		}
+	}
+	return people
 }

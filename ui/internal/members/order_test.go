@@ -20,3 +20,13 @@ func TestOnlineMembersAreListedFirstAndClickOpensMatchingCard(t *testing.T) {
 		t.Errorf("the second card leads to %s", got)
 	}
 }
+
+func TestUserIsTheCreatorOnlyOnTheCreatingComputer(t *testing.T) {
+	for self, want := range []bool{true, false} {
+		members := []chat.Member{{PeerID: "desk", Creator: true}, {PeerID: "laptop", LinkedTo: "desk"}}
+		members[self].Self = true
+		if got := byPerson(members); len(got) != 1 || got[0].Creator != want {
+			t.Errorf("the %s shows %+v", members[self].PeerID, got)
+		}
+	}
+}
