@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"tertulia/chat"
@@ -249,9 +248,20 @@ func TestRotasHaveAtMostTwoComputersOn(t *testing.T) {
 		rotas = append(rotas, small.story(3), planRota(uint64(seed)))
 	}
 	for _, rota := range rotas {
-		for shift := range strings.SplitSeq(rota.String(), "all sleep") {
-			if on := strings.Count(shift, " start ") + strings.Count(shift, " link\n"); on > 2 {
-				t.Fatalf("%d computers are on:\n%s", on, shift)
+		on := set[string]{}
+		for i, s := range rota {
+			switch s.verb {
+			case "start":
+				on[s.actor] = true
+			case "link":
+				on[personOf(s.actor)+linkedSuffix] = true
+			case "quit", "crash":
+				delete(on, s.actor)
+			case "sleep":
+				clear(on)
+			}
+			if len(on) > 2 {
+				t.Fatalf("%v are on after:\n%s", sortedKeys(on), rota[:i+1])
 			}
 		}
 	}
