@@ -53,7 +53,7 @@ var builtinHelp = []helpLine{
 	{"/notes", "open your private notes"},
 	{"/block NAME", "block a person"},
 	{"/unblock NAME", "unblock a person"},
-	{"/read [MESSAGE]", "tell the others that you have read up to a message"},
+	{"/read [MESSAGE]", "tell the others that you have read up to a message, or everything"},
 	{"/confirmations [MESSAGE]", "show who has read a message, or your latest messages"},
 	{"/accept [NAME]", "accept a request to join or to start a direct conversation"},
 	{"/refuse [NAME]", "refuse a request to join or to start a direct conversation"},
@@ -127,11 +127,17 @@ func (c *commands) answerNewcomer(in input, room chat.Room) (show func(), err er
 	return func() { c.print.replyDone("refuse", room, in.argument+" was refused") }, err
 }
 
-// read sends a read receipt for all messages up to the one with the given id or index.
+// read sends a read receipt for all messages up to the one with the given id or index, by default the room's last message.
 func (c *commands) read(id string, room chat.Room) (show func(), err error) {
 	if id == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/read needs the id of a message or, at a terminal, its number.").
-			WithHint("chat --json shows the id.")
+		page, err := c.node.Page(c.ctx, chat.PageQuery{Room: room.ID, Limit: 1})
+		if err != nil {
+			return nil, err
+		}
+		if len(page.Messages) == 0 {
+			return nil, chat.Errorf(chat.CodeNotFound, "There is no message to read yet.")
+		}
+		id = page.Messages[0].ID
 	}
 	if index, err := strconv.ParseUint(id, 10, 63); err == nil && index > 0 {
 		found, err := c.node.Finals(c.ctx, room.ID, index-1, 1)

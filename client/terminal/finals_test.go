@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -430,9 +431,21 @@ func TestConfirmationsCommandListsReadersInTextOutput(t *testing.T) {
 	for line := range v.stdout {
 		out += line + "\n"
 	}
-	for _, want := range []string{"“read\\x1b”: Ana, Bea, Bea (00ff 1234)", "“new”: nobody yet", "/read needs the id"} {
+	for _, want := range []string{"“read\\x1b”: Ana, Bea, Bea (00ff 1234)", "“new”: nobody yet", "There is no message to read yet."} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is not in %q", want, out)
 		}
+	}
+}
+
+func TestReadWithoutArgumentConfirmsTheLastMessageEvenIfTentative(t *testing.T) {
+	n := apitest.New()
+	n.Put("lobby", bob("n2/1", "lunch?"))
+	n.Put("lobby", chat.Message{ID: "n2/2", Kind: chat.KindText, Sender: "Bob", Text: "or later", State: chat.Tentative})
+	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true})
+	v.say("/read")
+	v.until("reply")
+	if want, calls := "confirm "+lobbyID+" Ana n2/2", n.Calls(); !slices.Contains(calls, want) {
+		t.Errorf("no %q among the calls: %q", want, calls)
 	}
 }

@@ -289,19 +289,19 @@ func (p *pane) progressOf(m chat.Message, readers []chat.Reader) progress {
 	return ownStored
 }
 
-// idOf returns the id of the message with the given on-screen number, or of the newest final message if
+// idOf returns the id of the message with the given on-screen number, or of the newest sent message if
 // number is empty.
 func (p *pane) idOf(number string) (string, *chat.Error) {
 	n, err := strconv.Atoi(number)
 	i := p.last(func(i *item) bool {
 		if number == "" {
-			return i.State == chat.Final
+			return i.ID != ""
 		}
 		return err == nil && i.number == n
 	})
 	switch {
 	case i == nil && number == "":
-		return "", chat.Errorf(chat.CodeNotFound, "There is no message to read yet.")
+		return "", chat.Errorf(chat.CodeNotFound, "There is no message yet.")
 	case i == nil && err != nil:
 		return "", chat.Errorf(chat.CodeNotFound, "%q is not the number of a message.", number).
 			WithHint("The number comes first, as in /reply 5 TEXT. It is shown between the time and the sender's name.")

@@ -23,7 +23,7 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 	}
 	switch in.command {
 	case "/read", "/confirmations":
-		if p != nil && (in.argument != "" || in.command == "/read") {
+		if p != nil && in.argument != "" {
 			in.argument, problem = p.idOf(in.argument)
 		}
 	case "/reply":
