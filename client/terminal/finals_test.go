@@ -424,6 +424,7 @@ func TestConfirmationsCommandListsReadersInTextOutput(t *testing.T) {
 	n.Answers.Confirmations = []chat.Confirmation{
 		{Message: chat.Message{ID: "n1/1", Text: "read\x1b", Index: 7}, Readers: []chat.Person{{Name: "Ana"}, {Name: "Bea"}, {Name: "Bea", Tag: "00ff 1234"}}},
 		{Message: chat.Message{ID: "n1/2", Text: "new", Index: 8}},
+		{Message: chat.Message{ID: "n1/3", Text: "gate 7", Edited: true}, Readers: []chat.Person{{Name: "Ana"}}},
 	}
 	v := talk(t, apitest.Serve(t, n), terminal.Config{})
 	v.say("/confirmations n1/1", "/read", "/read n1/1", "/quit")
@@ -431,7 +432,7 @@ func TestConfirmationsCommandListsReadersInTextOutput(t *testing.T) {
 	for line := range v.stdout {
 		out += line + "\n"
 	}
-	for _, want := range []string{"“read\\x1b”: Ana, Bea, Bea (00ff 1234)", "“new”: nobody yet", "There is no message to read yet."} {
+	for _, want := range []string{"“read\\x1b”: Ana, Bea, Bea (00ff 1234)", "“new”: nobody yet", "“gate 7” or an earlier version: Ana", "There is no message to read yet."} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is not in %q", want, out)
 		}

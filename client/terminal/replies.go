@@ -162,12 +162,13 @@ type confirmationLine struct {
 	Index   uint64   `json:"index"` // 0: not final yet
 	Text    string   `json:"text"`
 	Readers []string `json:"readers"`
+	Edited  bool     `json:"edited,omitzero"` // the readers may have read an earlier text
 }
 
 func (p *Printer) replyConfirmations(room chat.Room, list []chat.Confirmation) {
 	lines := make([]confirmationLine, len(list))
 	for i, c := range list {
-		lines[i] = confirmationLine{c.Message.ID, c.Message.Index, c.Message.Text, make([]string, 0, len(c.Readers))}
+		lines[i] = confirmationLine{c.Message.ID, c.Message.Index, c.Message.Text, make([]string, 0, len(c.Readers)), c.Message.Edited}
 		for _, r := range c.Readers {
 			lines[i].Readers = append(lines[i].Readers, r.Name)
 		}
@@ -185,6 +186,8 @@ func (p *Printer) replyConfirmations(room chat.Room, list []chat.Confirmation) {
 		what := "“" + excerpt(text) + "”"
 		if c.Message.Deleted() {
 			what = "a deleted message"
+		} else if c.Message.Edited && len(c.Readers) > 0 { // a read receipt does not say which version was read
+			what += " or an earlier version"
 		}
 		p.status(what + ": " + readers)
 	}

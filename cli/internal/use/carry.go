@@ -63,6 +63,6 @@ func carryWords(s chat.Space) string {
 	if s.CarryQuota == 0 {
 		return "This node carries no files for other members."
 	}
-	return fmt.Sprintf("Files carried for other members use %s of at most %s.",
+	return fmt.Sprintf("Files carried for other members use %s of at most %s. Partly downloaded files count in full.",
 		chat.SizeText(s.Carried), chat.SizeText(s.CarryQuota))
 }

@@ -104,13 +104,10 @@ func (ds *Devices) HasReturnedElsewhere(ctx context.Context, r *replica.Room) bo
 // has admitted this device. It never blocks.
 func (ds *Devices) NoteAdmission(from ordering.DeviceKey, run ordering.Run) {
 	e := run.First()
-	if e.Kind != ordering.KindAdmit || !ds.Has(e.Origin.Device) {
+	if e.Kind != ordering.KindAdmit || !ds.IsReturn(e) {
 		return
 	}
-	key := people.ChoiceOf(people.ChoiceRoom, e.Room)
-	choice := ds.Book()[key]
-	isWanted := e.WallMS > choice.At || choice.Value == people.Chosen
-	if admitted, _ := e.Includes(); admitted != ds.host.Device || !isWanted {
+	if admitted, _ := e.Includes(); admitted != ds.host.Device {
 		return
 	}
 	if ds.host.Connections.CountShown(from) > replica.MaxShown {

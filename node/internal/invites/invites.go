@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	core "tertulia/ordering/room"
 
@@ -83,11 +84,25 @@ func (r Manager) admitLinkedDevice(ctx context.Context, d ordering.DeviceKey, na
 		return err
 	}
 	admit := ordering.Admit{Device: d, Invite: i.Key, Name: name}
-	says := []*replica.PendingEntry{replica.PlainEntry(ordering.KindAdmit, admit.Encode(), nil)}
+	entry := replica.PlainEntry(ordering.KindAdmit, admit.Encode(), nil)
+	entry.WallMS = r.admissionDate(d)
+	says := []*replica.PendingEntry{entry}
 	if r.View().IsAdmin(r.Host.Device) {
 		says = append(says, r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Appoint, Device: d}))
 	}
 	return r.WriteAndWait(ctx, says...)
+}
+
+// admissionDate returns the wall clock of a linked device's Admit entry. A device that is off may have joined and left a group
+// unknown to this one. Its first Admit therefore has the date of the person's choice to be there, and does not undo that Leave.
+func (r Manager) admissionDate(d ordering.DeviceKey) int64 {
+	v, now := r.View(), r.Host.Now().UnixMilli()
+	choice := r.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, r.ID)]
+	isInAdvance := !v.Member[d] && !v.Former(d) && r.Host.Connections.Silent(d)
+	if v.Private() || !isInAdvance || choice.Value != people.Chosen {
+		return now
+	}
+	return min(choice.At, now)
 }
 
 // RevokeLinkedDeviceInvites revokes the unused invites that this device has made for linked devices. That also ends the requests

@@ -65,6 +65,12 @@ func (l *Linked) HasLeft(room ordering.RoomID) bool {
 	return known && e.Value == ""
 }
 
+// IsReturn reports whether a linked device wrote an Admit entry, and the person has not left its room since.
+func (l *Linked) IsReturn(admit *ordering.Entry) bool {
+	choice := l.Book()[ChoiceOf(ChoiceRoom, admit.Room)]
+	return l.Has(admit.Origin.Device) && (admit.WallMS > choice.At || choice.Value == Chosen)
+}
+
 // WasIn reports whether the person was in a room, and this device was linked already, at a time in Unix milliseconds.
 func (l *Linked) WasIn(room ordering.RoomID, atMS int64) bool {
 	book := l.Book()

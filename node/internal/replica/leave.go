@@ -34,7 +34,10 @@ func (r *Room) Resign(ctx context.Context) error {
 		if err := r.calls.post(ctx, r.presence.signOwnMarks); err != nil {
 			return err
 		}
-		entries := r.outbox.leftLines()
+		var entries []*PendingEntry
+		if !r.leaving.isRepeated() {
+			entries = r.outbox.leftLines()
+		}
 		entries = append(entries, PlainEntry(ordering.KindLeave, nil, nil))
 		if err := r.WriteAndWait(ctx, entries...); err != nil {
 			return err

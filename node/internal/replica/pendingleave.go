@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -17,6 +18,7 @@ import (
 //   - The room is being joined, or fetched again after a restore, so the device cannot write.
 //   - A restored device has yet to inherit the only vote. A former member gets no entries, so it could not do that later (P14).
 //   - The device wrote the entry on the outdated disk, and the rollback has undone it.
+//   - The device wrote the entry, but an Admit entry that it did not know of keeps it a member.
 //
 // The leave is then pending. The device stays a member until it has caught up, and the node leaves the room again.
 
@@ -27,6 +29,7 @@ const (
 	leaveNone   leaveKind = iota
 	leaveHidden           // the user was told that the room is left
 	leaveListed           // the user was told that the room will be left
+	leaveAgain            // like leaveHidden, and the history has the "left" lines already
 )
 
 // pendingLeave remembers, across restarts, that a Leave entry must still be written. It also has the state of
@@ -46,7 +49,9 @@ func (p *pendingLeave) setting() string { return host.SettingLeaving + p.ID.Stri
 
 func (p *pendingLeave) exists() bool { return p.kind.Load() != leaveNone }
 
-func (p *pendingLeave) isHidden() bool { return p.kind.Load() == leaveHidden }
+func (p *pendingLeave) isHidden() bool { return p.kind.Load() == leaveHidden || p.isRepeated() }
+
+func (p *pendingLeave) isRepeated() bool { return p.kind.Load() == leaveAgain }
 
 func (p *pendingLeave) load(ctx context.Context) error {
 	stored, err := p.store.Get(ctx, p.setting())
@@ -137,7 +142,7 @@ func (r *Room) leaveAfterRefetch(ctx context.Context) error {
 }
 
 // mustDelayLeave reports whether this device has yet to inherit the only vote. The room is then marked as left, without
-// a Leave entry, until [Room.resumeDelayedLeave].
+// a Leave entry, until [Room.resumeLeave].
 func (r *Room) mustDelayLeave() bool {
 	v := r.View()
 	othersNeedVote := v.Inside() && v.Order.Inheriting && len(v.Member) > 1
@@ -145,20 +150,41 @@ func (r *Room) mustDelayLeave() bool {
 	return othersNeedVote && !wasDelayedAlready
 }
 
-// resumeDelayedLeave turns a delayed leave into a pending one, once a peer is connected.
-func (r *Room) resumeDelayedLeave() {
-	if !r.isUntold() || len(r.peers) == 0 || !r.isMember() {
+// resumeLeave makes a leave pending once a peer is connected, if the room is left and this device is still a member.
+func (r *Room) resumeLeave() {
+	if r.meta.State != roomview.StateLeft || len(r.peers) == 0 || !r.isMember() {
 		return
+	}
+	kind := leaveHidden
+	if !r.isUntold() {
+		if !r.hasUnwantedAdmission() {
+			return
+		}
+		kind = leaveAgain
 	}
 	meta := r.meta
 	meta.State, meta.Reason = string(chat.Joined), ""
 	w := &storage.Write{Room: r.ID, Meta: &meta}
-	if err := r.leaving.commit(r.ctx, leaveHidden, w, r.Host.Store.Commit); err != nil {
+	if err := r.leaving.commit(r.ctx, kind, w, r.Host.Store.Commit); err != nil {
 		r.Log.Warn("could not go on leaving the room", "err", err) // the next flush tries again
 		return
 	}
 	r.meta = meta
 	r.orphans.salvage()
+}
+
+// hasUnwantedAdmission reports whether an Admit entry keeps this device in a group that it has left, although the person
+// has not returned. A linked device that has returned admits this one, which then joins.
+func (r *Room) hasUnwantedAdmission() bool {
+	g := r.core.Graph()
+	if r.meta.Reason != "" || r.View().Private() || !g.EverWent(r.device) {
+		return false
+	}
+	admit, _, err := r.Host.Store.Entry(r.ctx, r.ID, g.NewestAdmission(r.device).EntryID)
+	if err != nil { // the next flush tries again
+		return false
+	}
+	return !r.People.Linked.IsReturn(admit)
 }
 
 // leftOnCopy reports whether this device has written its Leave entry on a restored disk, and no member has it.

@@ -482,7 +482,7 @@ func (r *Room) flush() {
 	r.joining.CheckProgress(r.Host.Now())
 	r.joining.PollAdmission(r.Host.Now())
 	r.joining.rejoinWithSpare()
-	r.resumeDelayedLeave()
+	r.resumeLeave()
 	r.checkFetchedLeave()
 	r.checkFarewell()
 	r.views.publish()

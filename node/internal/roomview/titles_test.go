@@ -43,3 +43,16 @@ func TestWaitingReasonNamesDeviceWhenPersonHasSeveral(t *testing.T) {
 		}
 	}
 }
+
+func TestRemovalNamesThePersonAndNotTheirSecondDevice(t *testing.T) {
+	laptop, desk := ordering.DeviceKey{1}, ordering.DeviceKey{2}
+	v := &View{
+		Removed: true,
+		Remover: desk,
+		Firsts:  map[ordering.DeviceKey]ordering.DeviceKey{desk: laptop},
+		Titles:  map[ordering.DeviceKey]string{laptop: "Ana", desk: "Ana (desk)"},
+	}
+	if named := v.WaitingWith(chat.WaitRemoved).Members; len(named) != 1 || named[0] != "Ana" {
+		t.Errorf("removed by %q, want Ana", named)
+	}
+}

@@ -335,8 +335,10 @@ func (v *View) WaitingWith(reason chat.WaitReason) chat.Waiting {
 	switch {
 	case reason == v.Approval.Reason:
 		return v.Approval
+	case reason == chat.WaitRemoved && v.Removed && v.unlinked():
+		w.Members, w.Unlinked = []string{v.TitleOf(v.Remover)}, true
 	case reason == chat.WaitRemoved && v.Removed:
-		w.Members, w.Unlinked = []string{v.TitleOf(v.Remover)}, v.unlinked()
+		w.Members = []string{v.TitleOf(v.FirstOf(v.Remover))}
 	case reason == chat.WaitRemoved || reason == chat.WaitCreator:
 		w.Members = v.Admins()
 	}
