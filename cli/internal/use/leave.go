@@ -23,9 +23,12 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "leave NAME",
 		Short: "Leave a room permanently",
-		Long: `Leaves a room permanently, also on your linked devices. In a terminal, the command asks
-first if you are the only administrator, if phones are connected through this node, or if a
-member has yet to receive your request for a direct conversation. In a script, it never asks.`,
+		Long: `Leaves a room permanently, also on your linked devices. Its history can then no longer be read,
+so export it first if you need it. Its data stays on the disk unless you add --delete.
+
+In a terminal, the command asks first if you are the only administrator, if phones are
+connected through this node, or if a member has yet to receive your request for a direct
+conversation. In a script, it never asks.`,
 	}
 	cmd.Flags().BoolVar(&erase, "delete", false, "also delete the room's messages and files from this node")
 	cmd.Flags().BoolVar(&sure, "yes", false, "do not ask for confirmation in a terminal")

@@ -117,7 +117,8 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 	case text == phrase.WaitApproval && r.Waiting.Away:
 		text = phrase.WaitNoAdmin
 	case text == phrase.WaitApproval && len(r.Waiting.Members) > 0:
-		text = phrase.WaitAdmins
+		anyAdmin, _ := lang.AwaitedNames(&chat.Waiting{Members: r.Waiting.Members, Enough: 1})
+		return lang.Tr(phrase.WaitAdmins, locale.Args{"Names": anyAdmin})
 	}
 	return lang.Tr(text, locale.Args{"Names": lang.Names(r.Waiting.Members)})
 }

@@ -121,7 +121,7 @@ func TestPendingApprovalTextsNameApproversAndTheirPresence(t *testing.T) {
 		t.Errorf("in place of the composer stands %q", got)
 	}
 	r.Waiting.Members = []string{"Ana", "Ben"}
-	if got := ClosedText(locale.English, &r); !strings.Contains(got, "Ana and Ben") || strings.Contains(got, "online") {
+	if got := ClosedText(locale.English, &r); !strings.Contains(got, "Ana or Ben") || strings.Contains(got, "online") {
 		t.Errorf("while they are there, it says %q", got)
 	}
 	r.Waiting.Away = true

@@ -237,7 +237,7 @@ func (q *requests) show(v *roomview.View) {
 			Name:      x.name(),
 			NodeID:    x.Node,
 			PeerID:    p2p.PeerIDOf(x.Device),
-			InvitedBy: v.Titles[by[x.Invite]],
+			InvitedBy: v.Titles[v.FirstOf(by[x.Invite])],
 			Namesake:  q.namesakeOf(v, x),
 			RemovedBy: q.removerOf(v, x.Device),
 		}
