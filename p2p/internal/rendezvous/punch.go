@@ -35,6 +35,10 @@ const (
 	minRoundDelay = probeDuration + 35*time.Second
 	maxRoundDelay = 4 * time.Minute
 
+	// provingTime is how long a new connection must last. Devices that did not know each other have no other way to meet
+	// again until they have introduced themselves.
+	provingTime = 15 * time.Second
+
 	dialTimeout   = 15 * time.Second
 	dialsPerRound = 2
 	dialBytes     = 20_000 // estimated traffic of a dial that fails
@@ -43,7 +47,7 @@ const (
 // openingTTLs are used in successive rounds. The higher values also pass a second router, such as the provider's.
 var openingTTLs = []int{2, 3, 4}
 
-// punch is the attempt to open a path to one device. It lasts until the device is connected or stops answering.
+// punch is the attempt to open a path to one device. It lasts until the device stays connected or stops answering.
 type punch struct {
 	f       *Finder
 	stop    context.CancelFunc
@@ -112,7 +116,19 @@ func (f *Finder) Receive(packet []byte, from netip.AddrPort) bool {
 func (p *punch) run(ctx context.Context, first record) {
 	defer p.end(first)
 	p.handle(ctx, first)
-	for ctx.Err() == nil && !p.f.cfg.Network.Connected(first.device) {
+	if p.connect(ctx) && p.breaksEarly(ctx) {
+		p.restart()
+		p.connect(ctx)
+	}
+}
+
+// connect calls the device and probes until it is connected. It returns false if the device has stopped answering, or
+// ctx is done.
+func (p *punch) connect(ctx context.Context) bool {
+	for !p.f.cfg.Network.Connected(p.peer.device) {
+		if ctx.Err() != nil {
+			return false
+		}
 		if !p.roundEnds.IsZero() && time.Now().After(p.roundEnds) {
 			p.roundEnds = time.Time{}
 			p.rounds++
@@ -120,12 +136,26 @@ func (p *punch) run(ctx context.Context, first record) {
 		}
 		if p.callIsDue() {
 			if p.unanswered == maxUnanswered {
-				return
+				return false
 			}
 			p.call(ctx)
 		}
 		p.await(ctx)
 	}
+	return true
+}
+
+// breaksEarly reports whether the new connection ends within provingTime.
+func (p *punch) breaksEarly(ctx context.Context) bool {
+	p.roundEnds = time.Time{}
+	p.setOutOfReach(false)
+	for began := time.Now(); ctx.Err() == nil && time.Since(began) < provingTime; {
+		p.await(ctx)
+		if !p.f.cfg.Network.Connected(p.peer.device) {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *punch) end(first record) {
@@ -175,11 +205,12 @@ func (p *punch) restart() {
 // handle acts on a record from the device.
 func (p *punch) handle(ctx context.Context, r record) {
 	p.f.cfg.Log.Debug("found a record in the DHT", "kind", r.kind, "addr", r.public)
+	hasSameInbox := p.inbox != nil && r.inbox == p.peer.inbox
 	// During a round, the call or answer that started it is more recent than any announcement.
-	if r.kind == announcement && (r.inbox == p.peer.inbox || !p.roundEnds.IsZero()) {
+	if r.kind == announcement && (hasSameInbox || !p.roundEnds.IsZero()) {
 		return
 	}
-	if p.inbox == nil || r.inbox != p.peer.inbox {
+	if !hasSameInbox {
 		p.inbox = p.f.cfg.DHT.Slot(r.inbox.slot())
 		p.restart()
 	}

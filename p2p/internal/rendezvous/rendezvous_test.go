@@ -324,3 +324,18 @@ func FuzzRecord(f *testing.F) {
 		}
 	})
 }
+
+func TestStrangersInAGroupMeetAgainIfTheirFirstConnectionBreaksAtOnce(t *testing.T) {
+	play(t, func(w *world) {
+		first := w.start(1, plain, group)
+		time.Sleep(10 * time.Minute)
+		second := w.start(2, plain, group)
+		second.mustMeet(1, soon)
+		time.Sleep(2 * time.Second)
+		w.mu.Lock()
+		clear(first.peers)
+		clear(second.peers)
+		w.mu.Unlock()
+		second.mustMeet(1, 2*soon)
+	})
+}
