@@ -762,6 +762,32 @@ func TestOnlyVoterThatHasLeftDoesNotHandOverToAnotherLeaver(t *testing.T) {
 	})
 }
 
+func TestLastMessageOfALeaverIsDeliveredWhileTheLeaverAsksToReturn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Dan", "Cid") // Cid has no seat
+		ana, cid := nodes[0], nodes[3]
+		var id, link string
+		cid.workAlone(func() {
+			id = cid.say("goodbye").ID
+			if err := cid.LeaveRoom(t.Context(), lobby); err != nil {
+				t.Fatal(err)
+			}
+		})
+		meetBriefly(ana, cid)
+		ana.workAlone(func() { link = ana.invite(chat.InviteOptions{}) })
+		cid.workAlone(func() {
+			must(cid.JoinRoom(t.Context(), link))(t)
+			if received := cid.shown(id).Received; received != 2 {
+				t.Errorf("the message has reached %d people, want 2", received)
+			}
+			if holders := must(cid.Info(t.Context(), lobby, id))(t).Holders; !slices.Contains(holders, "Ana") {
+				t.Errorf("the message is held by %q, want Ana", holders)
+			}
+		})
+	})
+}
+
 func TestMessageIsNotDeliveredByMeetingAMemberWhoHasLeft(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -75,17 +75,20 @@ func (r *Room) DeliveredUpTo() ordering.Vector {
 
 // NoteDelivered records a linked device's result of [Room.DeliveredUpTo].
 func (r *Room) NoteDelivered(ctx context.Context, upTo ordering.Vector) error {
-	return r.calls.post(ctx, func() {
-		if r.DeliveredUpTo().Covers(upTo) {
-			return
-		}
-		merged := ordering.Vector{}
-		merged.Merge(r.delivered.upTo)
-		merged.Merge(upTo)
-		r.delivered.upTo = merged
-		r.delivered.saveAt = r.Host.Now().Add(saveDeliveredAfter)
-		r.lines.changedFrom = chat.BeforeAll
-	})
+	return r.calls.post(ctx, func() { r.addDelivered(upTo) })
+}
+
+// addDelivered records that another person has the local person's chains up to the given vector.
+func (r *Room) addDelivered(upTo ordering.Vector) {
+	if r.DeliveredUpTo().Covers(upTo) {
+		return
+	}
+	merged := ordering.Vector{}
+	merged.Merge(r.delivered.upTo)
+	merged.Merge(upTo)
+	r.delivered.upTo = merged
+	r.delivered.saveAt = r.Host.Now().Add(saveDeliveredAfter)
+	r.lines.changedFrom = chat.BeforeAll
 }
 
 // raised returns a copy of v in which the seq of each chain in held is at least what highest returns for it.

@@ -45,6 +45,11 @@ func (r *Room) noteConfirmation(from ordering.DeviceKey, v ordering.Verified) {
 	if hasLeft && (e.Ref() == leave || isNewRemoval) && r.isWitness(from) {
 		r.leaving.confirmed = confirmation{by: from, leave: leave}
 	}
+	// A former member is sent no vectors, so only the confirmation shows that its last messages are delivered.
+	if hasLeft && e.Ref() == leave && g.IsMember(from) && !r.IsOwnDevice(from) {
+		r.holders.raise(from, leave.EntryID)
+		r.addDelivered(ordering.Vector{leave.Origin: leave.Seq})
+	}
 }
 
 // isLeaveConfirmed reports whether a member has confirmed this device's last Leave entry.

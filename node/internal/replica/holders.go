@@ -34,16 +34,23 @@ func (s *savedHolders) load(ctx context.Context, store *storage.Store, room orde
 func (s *savedHolders) update(c *core.Core, chains []core.Held) {
 	for _, chain := range chains {
 		for d, seq := range c.HoldersOf(chain.Origin) {
-			if d == chain.Origin.Device || seq <= s.by[d][chain.Origin] {
-				continue
+			if d != chain.Origin.Device {
+				s.raise(d, ordering.EntryID{Origin: chain.Origin, Seq: seq})
 			}
-			if s.by[d] == nil {
-				s.by[d] = ordering.Vector{}
-			}
-			s.by[d][chain.Origin] = seq
-			s.unsaved = true
 		}
 	}
+}
+
+// raise records that d has an entry, and so the earlier ones of its chain.
+func (s *savedHolders) raise(d ordering.DeviceKey, id ordering.EntryID) {
+	if id.Seq <= s.by[d][id.Origin] {
+		return
+	}
+	if s.by[d] == nil {
+		s.by[d] = ordering.Vector{}
+	}
+	s.by[d][id.Origin] = id.Seq
+	s.unsaved = true
 }
 
 func (s *savedHolders) save(ctx context.Context, store *storage.Store, room ordering.RoomID) error {
