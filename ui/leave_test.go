@@ -2,6 +2,7 @@ package ui
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -48,5 +49,15 @@ func TestLeavingRoomInNarrowWindowShowsRoomList(t *testing.T) {
 	s.Until("another room", func() bool { return s.loadedRoom() == "b" })
 	if !s.win.rooms.Root.Visible() || s.win.panes.room.Visible() || s.win.win.Canvas().Focused() != s.win.rooms.List {
 		t.Error("another conversation is open")
+	}
+}
+
+func TestQuestionBeforeLeavingSaysThatLinkedDevicesLeaveToo(t *testing.T) {
+	n, s := inRooms(t)
+	n.People = []chat.Member{{PeerID: "desk", Self: true}, {PeerID: "laptop", LinkedTo: "desk"}, {PeerID: "bob", Admin: 1}}
+	s.win.dialogs.rooms.AskLeave(*s.room("a"))
+	s.Until("a question", s.SheetOpen)
+	if !strings.Contains(s.Words(), phrase.LeaveDevices) {
+		t.Errorf("the question is %q", s.Words())
 	}
 }

@@ -167,7 +167,7 @@ func (t *roomTimers) startWaiting(ctx context.Context) error {
 		case own && record.Reported: // the timer started before a restore
 			timerclock.Start(&record, record.SinceMS)
 		case row.Line.Readable && !awaited && !lacksFile:
-			timerclock.Start(&record, t.x.host.TimerClock.StartTime())
+			t.x.host.StartTimer(ctx, &record)
 		case overdue && !row.Line.Readable: // the key may still come
 			record.Drop = t.now.After(chat.DeliveryLimit)
 		case overdue && lacksFile:

@@ -7,6 +7,7 @@ import (
 
 	"tertulia/node/internal/timerclock"
 	"tertulia/p2p"
+	"tertulia/storage"
 )
 
 // loadTimerClock continues the timer clock from its saved state.
@@ -27,6 +28,20 @@ func (h *Host) SaveTimerClock(ctx context.Context, state timerclock.State) error
 		return err
 	}
 	return h.Store.Put(ctx, SettingTimerClock, b)
+}
+
+// StartTimer starts the timer of a message now. If that changes how the next run reads a corrected date, the clock is
+// saved before the message's record, so that a crash does not cut the timer short.
+func (h *Host) StartTimer(ctx context.Context, x *storage.Expiry) {
+	before := h.TimerClock.Read()
+	timerclock.Start(x, h.TimerClock.StartTime())
+	after := h.TimerClock.Read()
+	if after.Unchecked == before.Unchecked && after.Pinned == before.Pinned {
+		return
+	}
+	if err := h.SaveTimerClock(ctx, after.State); err != nil && ctx.Err() == nil {
+		h.Log.Warn("could not save the clock of disappearing messages", "err", err)
+	}
 }
 
 // CompareClocks compares the date with those of the connected members and mailboxes, unless it is confirmed already.

@@ -8,7 +8,6 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
-	"tertulia/node/internal/timerclock"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/storage"
@@ -103,7 +102,7 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 	case !message.Line.Readable, message.Line.File != nil, ls.isOwnDevice(e.Origin.Device):
 		x.Stage = storage.StageWaiting
 	default:
-		timerclock.Start(x, ls.Host.TimerClock.StartTime())
+		ls.Host.StartTimer(ls.state.ctx, x)
 	}
 	return x
 }

@@ -21,15 +21,20 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// WithMembers fetches a room's members in the background and passes them to use.
+// WithMembers fetches a room's members in the background and passes them to use, one for each person.
 func (d *Dialogs) WithMembers(room string, use func([]chat.Member)) {
+	d.WithDevices(room, func(devices []chat.Member) { use(byPerson(devices)) })
+}
+
+// WithDevices is like [Dialogs.WithMembers], but lists each linked device.
+func (d *Dialogs) WithDevices(room string, use func([]chat.Member)) {
 	read := func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) }
 	present.Fetch(d.Calls, read, func(members []chat.Member, err error) {
 		if err != nil {
 			d.Notice.Fail(err)
 			return
 		}
-		use(byPerson(members))
+		use(members)
 	})
 }
 

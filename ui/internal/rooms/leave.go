@@ -24,7 +24,7 @@ func (d *Dialogs) AskLeave(room chat.Room) {
 		d.AskRemoveRoom(room)
 		return
 	}
-	d.Members.WithMembers(room.ID, func(members []chat.Member) {
+	d.Members.WithDevices(room.ID, func(members []chat.Member) {
 		act := phrase.LeaveConfirm
 		if room.Kind == chat.Direct {
 			act = phrase.Remove
