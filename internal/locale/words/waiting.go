@@ -15,6 +15,7 @@ const (
 	askForInvite     = " Ask an administrator for a new invite." // in some rooms, only administrators can invite
 	unlessVotesMoved = ", unless the vote has passed to another absent member"
 	joiningContinues = " Joining continues when "
+	unlessExpired    = ", unless the invite expires before a member has your request."
 	nobodyOnline     = "Nobody else is online. Your messages are saved, and delivered when somebody is."
 )
 
@@ -130,12 +131,13 @@ func joinPending(w chat.Waiting) string {
 			return "This room comes from your other computer, " + List(w.Members) + "." +
 				joiningContinues + "that computer, or a member that it has met since, can be reached."
 		}
-		return "None of the members in the invite can be reached." + joiningContinues + "one can."
+		return "None of the members in the invite can be reached." + joiningContinues + "one can" + unlessExpired
 	case chat.WaitMember:
 		return "The computers that answer are not in the room any more." +
 			joiningContinues + "a member can be reached."
 	case chat.WaitInvite:
-		return "The members that answer do not know this invite yet, or your earlier request." + joiningContinues + "they do."
+		return "The members that answer do not know this invite yet, or your earlier request." +
+			joiningContinues + "they do" + unlessExpired
 	case chat.WaitOlder:
 		return "The members that answer have an older Tertulia." + joiningContinues + "one of them updates it."
 	case chat.WaitCreator:

@@ -217,9 +217,11 @@ func (v *View) Waiting() chat.Waiting {
 		return v.WaitingWith(reason)
 	case chat.Joining:
 		isWelcomed := v.Meta.Via != ordering.DeviceKey{}
+		isFormer := v.Former(v.Origin.Device)
 		switch {
-		case isWelcomed && len(v.Rules) > 0 && v.Former(v.Origin.Device): // admitted by a member that runs an older version
+		case isWelcomed && len(v.Rules) > 0 && isFormer: // admitted by a member that runs an older version
 			return chat.Waiting{Reason: chat.WaitApproval}
+		case !isWelcomed && isFormer: // members share the room with a former voter, but serve it nothing
 		case len(v.Online) > 0 && !v.Removed && !v.SeeksNewAdmission():
 			return chat.Waiting{Reason: chat.WaitHistory}
 		}

@@ -320,3 +320,16 @@ func TestAdministratorWhoHasLeftOnAnotherDeviceIsNotNamed(t *testing.T) {
 		t.Errorf("the administrators are %q", got)
 	}
 }
+
+func TestFormerVoterThatAsksToReturnWaitsForApprovalAndNotForTheHistory(t *testing.T) {
+	self, member := ordering.DeviceKey{1}, ordering.DeviceKey{2}
+	v := &View{
+		Origin:  ordering.Origin{Device: self},
+		Meta:    storage.Room{State: string(chat.Joining), Reason: string(chat.WaitApproval)},
+		Members: []dag.Member{{Device: self, Former: true}, {Device: member}},
+		Online:  []ordering.DeviceKey{member},
+	}
+	if reason := v.Waiting().Reason; reason != chat.WaitApproval {
+		t.Errorf("the device waits for %q, want the approval", reason)
+	}
+}
