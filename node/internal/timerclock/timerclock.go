@@ -80,7 +80,11 @@ func (c *Clock) advance() {
 		if !s.Unchecked && !s.WentBack && s.Corrected < s.Offset && s.Previous == s.Offset {
 			s.Corrected = s.Offset
 		}
-		s.Offsets = s.afterJump(date, expected, date < s.Floor)
+		if wasWrong := expected-s.Offset < s.Floor; s.Pinned && wasWrong && date >= s.Floor {
+			s.Offsets = certain(expected - date) // the jump says nothing about how long the new timers have run
+		} else {
+			s.Offsets = s.afterJump(date, expected, date < s.Floor)
+		}
 		c.confirmedAt = time.Time{}
 		// A plausible date that has kept time while the computer was off shows that the date before it was the wrong one.
 		keptTime := s.WentBack && step > 0 && date >= s.Floor

@@ -107,6 +107,20 @@ func TestCorrectingSystemDateDoesNotShortenNewTimer(t *testing.T) {
 	})
 }
 
+func TestTimerSurvivesTheCorrectionOfADateThatWasAheadAndThenBehind(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		saved := New(time.Now, State{}).Read().State
+		time.Sleep(day)
+		ahead := New(wallclock.Clock{Offset: year}.Now, saved).Read().State
+		time.Sleep(day)
+		behind := New(wallclock.Clock{Offset: -year}.Now, ahead)
+		start := behind.StartTime()
+		if passed := New(time.Now, behind.Read().State).Read().Time - start; passed != 0 {
+			t.Errorf("%d ms have passed", passed)
+		}
+	})
+}
+
 func TestTimerStartedOnSlowDateSurvivesItsCorrection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		slow := New(wallclock.Clock{Offset: -time.Hour}.Now, State{})
