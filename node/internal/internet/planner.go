@@ -116,7 +116,7 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 			group.Paused = group.Paused || !p.Host.Mailbox
 			rest = append(rest, group)
 		}
-		ofRoom := slices.Concat(hosted.Own, memberChannels(v), requesterChannels(v), hosted.Foreign, hosted.Shared)
+		ofRoom := slices.Concat(hosted.Own, memberChannels(v), p.requesterChannels(v), hosted.Foreign, hosted.Shared)
 		split := min(len(ofRoom), firstPerRoom)
 		first = append(first, ofRoom[:split]...)
 		rest = append(rest, ofRoom[split:]...)
@@ -201,13 +201,14 @@ func (p *Planner) joinChannels(v *roomview.View) (channels []p2p.Channel) {
 	return channels
 }
 
-// requesterChannels returns the channels for the newcomers that have asked to join a room.
-func requesterChannels(v *roomview.View) (channels []p2p.Channel) {
+// requesterChannels returns the channels for the newcomers that have asked to join a room. Except at a mailbox, they are
+// paused, and only let the newcomers call. One that was let in elsewhere is then sought in the group's channel.
+func (p *Planner) requesterChannels(v *roomview.View) (channels []p2p.Channel) {
 	if !v.Inside() {
 		return nil
 	}
 	for _, d := range v.Requesters {
-		channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: d})
+		channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: d, Paused: !p.Host.Mailbox})
 	}
 	return channels
 }

@@ -41,6 +41,11 @@ func (c Channel) isMutual() bool { return c.Role == Member || c.Role == Group }
 // isGuest reports whether this node only reads the channel.
 func (c Channel) isGuest() bool { return c.Role == Guest || c.Role == Reader }
 
+// leadsTo reports whether d is the other side of the channel.
+func (c Channel) leadsTo(d ordering.DeviceKey) bool {
+	return (c.Role == Member || c.Role == Guest) && c.Device == d
+}
+
 // A visit is a full lookup of a channel's slot. A check is a single query for changes since then.
 const (
 	visitInterval = 80 * time.Minute // with jitter, still below the two hours after which items may expire
@@ -233,7 +238,7 @@ func (f *Finder) seeks(c Channel, d ordering.DeviceKey) bool {
 		return false
 	}
 	f.mu.Lock()
-	isNewcomer := !f.knows(d)
+	isNewcomer := !slices.ContainsFunc(f.channels, func(c *channel) bool { return c.leadsTo(d) && !c.paused })
 	f.mu.Unlock()
 	return isNewcomer || f.cfg.Network.Wants(d)
 }

@@ -16,6 +16,7 @@ import (
 	"crypto/rand"
 	"log/slog"
 	"net/netip"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -126,14 +127,14 @@ func (f *Finder) SetChannels(list []Channel) {
 		removed[c.Channel] = c
 	}
 	f.channels = nil
-	listed := map[Channel]bool{}
+	listed := map[Channel]*channel{}
 	for _, wanted := range list {
 		paused := wanted.Paused
 		wanted.Paused = false
-		if listed[wanted] {
+		if c := listed[wanted]; c != nil {
+			c.paused = c.paused && paused
 			continue
 		}
-		listed[wanted] = true
 		c := removed[wanted]
 		delete(removed, wanted)
 		if c == nil {
@@ -141,6 +142,7 @@ func (f *Finder) SetChannels(list []Channel) {
 			f.poll.Wake() // retries at once if the DHT was unreachable
 		}
 		c.paused = paused
+		listed[wanted] = c
 		f.channels = append(f.channels, c)
 	}
 	revoked := false
@@ -156,13 +158,7 @@ func (f *Finder) SetChannels(list []Channel) {
 
 // knows reports whether a channel leads to the device d. The caller must hold f.mu.
 func (f *Finder) knows(d ordering.DeviceKey) bool {
-	for _, c := range f.channels {
-		hasDevice := c.Role == Member || c.Role == Guest
-		if hasDevice && c.Device == d {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(f.channels, func(c *channel) bool { return c.leadsTo(d) })
 }
 
 // replaceInbox abandons the inbox, and passes the new one only to the current channels. The caller must hold f.mu.
