@@ -406,10 +406,12 @@ func IndexOf(messages []chat.Message, id string) int {
 	return -1
 }
 
+// trimOldest drops the oldest messages beyond FeedMessages. It keeps the message with the ID at, and the one before it, whose
+// edge may be visible.
 func (f *Feed) trimOldest(at string) {
 	extra := len(f.Messages) - FeedMessages
 	if i := f.index(at); i >= 0 {
-		extra = min(extra, i)
+		extra = min(extra, i-1)
 	}
 	if extra > 0 {
 		f.Messages = append([]chat.Message(nil), f.Messages[extra:]...)

@@ -563,3 +563,14 @@ func BenchmarkList(b *testing.B) {
 		})
 	}
 }
+
+func TestMessageWithOnlyItsLowerEdgeVisibleIsNotInView(t *testing.T) {
+	l, _ := newListWindow(t)
+	w := newWorld(t, l, 200)
+	l.ScrollBy(300)
+	top := l.VisibleEdges()[1]
+	l.ScrollBy(5 - top.Bottom)
+	if edge := l.VisibleEdges()[0]; edge.Key != top.Key || slices.Contains(w.view, top.Key) {
+		t.Errorf("the topmost edge is %+v, and in view are %q", edge, w.view)
+	}
+}

@@ -273,21 +273,27 @@ const (
 	legibleHeight = 60  // how much of a tall row must be visible before any of its content is
 )
 
-// tellView reports the messages in view. overhang is how far the last row extends below the view. That row is left out
-// until its text is visible.
+// isLegible reports whether row i can be read, although a part of the given height is outside the view.
+func (l *List) isLegible(i int, hidden float32) bool {
+	height := l.Height(i)
+	return height-hidden >= min(height*legibleShare, legibleHeight)
+}
+
+// tellView reports the messages in view. overhang is how far the last row extends below the view. The first and the last
+// row are left out until their text is visible.
 func (l *List) tellView(overhang float32) {
 	if l.OnView == nil {
 		return
 	}
-	end := l.Last
-	if end > l.Anchor+1 {
-		height := l.Height(end - 1)
-		if height-overhang < min(height*legibleShare, legibleHeight) {
-			end--
-		}
+	start, end := l.Anchor, l.Last
+	if end > start+1 && !l.isLegible(end-1, overhang) {
+		end--
 	}
-	keys := make([]string, 0, end-l.Anchor)
-	for i := l.Anchor; i < end; i++ {
+	if end > start+1 && !l.isLegible(start, -l.Offset) {
+		start++
+	}
+	keys := make([]string, 0, end-start)
+	for i := start; i < end; i++ {
 		keys = slices.AppendSeq(keys, l.Rows[i].IDs())
 	}
 	if len(keys) > 0 {

@@ -34,7 +34,7 @@ const seen = () => !document.hidden && chatShown();
 function look(): boolean {
   const { following } = current;
   const needsKeys = !following || state.head.mention || state.head.skipped;
-  const keys = needsKeys ? current.visible().flatMap((row) => row.dataset.key || []) : [];
+  const keys = needsKeys ? current.legible().flatMap((row) => row.dataset.key || []) : [];
   const call: Call = { call: "look", room: state.head.room ?? "", jump: state.aim?.jump ?? 0, seen: seen(), following, keys };
   if (told.look === JSON.stringify(call)) return false;
   told.look = JSON.stringify(call);

@@ -4,6 +4,9 @@ import type { Aim } from "../protocol";
 
 /** Within this distance of the bottom, in px, the list scrolls automatically to new messages. */
 const slack = 32;
+/** A message can be read once this share of it, or this height in px, is in view. */
+const legibleShare = 0.8;
+const legibleHeight = 60;
 
 export class Scroller {
   following = true;
@@ -60,6 +63,16 @@ export class Scroller {
   /** Returns the messages in view, topmost first. */
   visible(): HTMLElement[] {
     return this.anchors.map(([row]) => row);
+  }
+
+  /** Is like `visible`, but leaves out a message of which only an edge shows, unless there is no other. */
+  legible(): HTMLElement[] {
+    const rows = this.visible().filter((row) => {
+      const bottom = Math.min(row.offsetTop + row.offsetHeight, this.top + this.height);
+      const shown = bottom - Math.max(row.offsetTop, this.top);
+      return shown >= Math.min(row.offsetHeight * legibleShare, legibleHeight);
+    });
+    return rows.length > 0 ? rows : this.visible();
   }
 
   /** Reports whether the top and the end of the list are each less than two screens away. */
