@@ -45,8 +45,10 @@ func (r *Room) noteConfirmation(from ordering.DeviceKey, v ordering.Verified) {
 	if hasLeft && (e.Ref() == leave || isNewRemoval) && r.isWitness(from) {
 		r.leaving.confirmed = confirmation{by: from, leave: leave}
 	}
-	// A former member is sent no vectors, so only the confirmation shows that its last messages are delivered.
-	if hasLeft && e.Ref() == leave && g.IsMember(from) && !r.IsOwnDevice(from) {
+	// Members do not tell a former member what they hold. But one that has the Leave entry also has the messages before it.
+	holdsLeave := hasLeft && e.Ref() == leave
+	isOtherPerson := g.IsMember(from) && !r.IsOwnDevice(from)
+	if holdsLeave && isOtherPerson {
 		r.holders.raise(from, leave.EntryID)
 		r.addDelivered(ordering.Vector{leave.Origin: leave.Seq})
 	}

@@ -80,7 +80,9 @@ func (c *Clock) advance() {
 		if !s.Unchecked && !s.WentBack && s.Corrected < s.Offset && s.Previous == s.Offset {
 			s.Corrected = s.Offset
 		}
-		if wasWrong := expected-s.Offset < s.Floor; s.Pinned && wasWrong && date >= s.Floor {
+		formerDate := expected - s.Offset
+		isCorrection := formerDate < s.Floor && date >= s.Floor
+		if s.Pinned && isCorrection {
 			s.Offsets = certain(expected - date) // the jump says nothing about how long the new timers have run
 		} else {
 			s.Offsets = s.afterJump(date, expected, date < s.Floor)
