@@ -116,6 +116,11 @@ func (n *Node) membersChanged() {
 	for d := range n.host.Connections.Where(func(host.Peer) bool { return true }) {
 		sharers[d] = true
 	}
+	for d := range ties { // a member who is off may have joined a further room since its addresses arrived
+		if n.host.Net.SignedAddrs(d) != nil {
+			sharers[d] = true
+		}
+	}
 	delete(sharers, n.host.Device)
 	for d := range sharers {
 		n.shareLocked(d)
