@@ -11,7 +11,7 @@ const (
 const (
 	FileNotSent      = "Not sent. Click to review"
 	FilesNotSent     = "Some files were not sent to {{.Name}}."
-	FilesNotSentHint = "Open that conversation and click one of the files to review and send them."
+	FilesNotSentHint = "Click one of the files in that conversation to review and send them."
 	QuitUploading    = "Files for {{.Rooms}} are not sent yet. If you quit, you must attach them again."
 )
 
