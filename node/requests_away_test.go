@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/memnet"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/replica"
@@ -152,6 +153,26 @@ func TestNewcomerGetsInIfAcceptedBeforeTheAdminKnewOfTheRevocation(t *testing.T)
 		carla.workAlone(func() { carla.wantState(chat.Failed, chat.WaitRevoked) })
 		time.Sleep(replica.RefusalPollDuration + host.Day)
 		carla.wantToGetIn(ana)
+	})
+}
+
+func TestWaitingNewcomerSendsLittleAndStillGetsInSoon(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		const maxBytesPerMinute = 1_200
+		ana, bob := strict(t)
+		bob.stop()
+		carla, _ := knocks(t, "n3", ana.onlyBy())
+		time.Sleep(5 * time.Minute)
+		sockets := carla.cfg.sockets.(*memnet.Host)
+		before := sockets.Sent()
+		time.Sleep(10 * time.Minute)
+		if perMinute := (sockets.Sent() - before) / 10; perMinute > maxBytesPerMinute {
+			t.Errorf("the newcomer sends %d bytes a minute, want at most %d", perMinute, maxBytesPerMinute)
+		}
+		ana.acceptsCarla()
+		time.Sleep(20 * time.Second)
+		carla.wantState(chat.Joined, "")
 	})
 }
 

@@ -35,6 +35,8 @@ const (
 	// approvalPatience is how long a newcomer retries at approvalPollInterval once it reaches a member. After that it
 	// backs off, because an approval may take days.
 	approvalPatience = 3 * time.Minute
+	// storedRequestInterval is the retry delay for a request that the members have stored, while no connection changes.
+	storedRequestInterval = time.Minute
 )
 
 // Unjoined returns the metadata of a room that this device is about to join with the invite l.
@@ -151,6 +153,7 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		l, expired := invite.Parse(m.Invite, j.Host.Now())
 		isPending := isKnown(j.View()) && (expired == nil || j.Host.Since(l.Expires) < RequestGrace)
 		news := j.Host.Net.News()
+		connections := j.Host.Connections.Version.Load()
 		withdraws := j.View().Leaving
 		reply, via, err := j.askAnyMember(current, l, &unnamed)
 		if err == nil || errors.Is(err, p2p.ErrNewer) || errors.Is(err, p2p.ErrOlder) {
@@ -227,8 +230,27 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		case <-time.After(pause):
 		case <-news:
 		}
+		if reply.Kept && pause == joinMaxDelay && !j.waitWhileUnchanged(current, connections) {
+			return true
+		}
 		pause = backoff.Double(pause, joinMaxDelay)
 	}
+}
+
+// waitWhileUnchanged extends a pause of joinMaxDelay to storedRequestInterval, as long as the connections have the given
+// version. An admission ends the wait, because the members then share the room. It returns false if ctx has ended.
+func (j *joining) waitWhileUnchanged(ctx context.Context, version uint64) bool {
+	for paused := joinMaxDelay; paused < storedRequestInterval; paused += joinMaxDelay {
+		if j.Host.Connections.Version.Load() != version {
+			break
+		}
+		select {
+		case <-ctx.Done():
+			return false
+		case <-time.After(joinMaxDelay):
+		}
+	}
+	return true
 }
 
 // askOnce makes one join attempt, using the invite's addresses, the peers that already share the room, and the connected
