@@ -489,3 +489,23 @@ func TestReadingOnesOwnRenameDoesNotDeliverIt(t *testing.T) {
 		})
 	})
 }
+
+func TestReceiptArrivesAlthoughTheReaderQuitsAtOnce(t *testing.T) {
+	t.Parallel()
+	for _, hasMajority := range []bool{false, true} {
+		inVirtualTime(t, func(t *testing.T) {
+			ana, ben, cai, _, _ := absentRoom(t)
+			switchOn(ana, ben)
+			if hasMajority {
+				switchOn(cai)
+			}
+			time.Sleep(meetingTime)
+			ben.markRead(ben.untilShown(ana.tell("first")))
+			time.Sleep(100 * time.Millisecond) // the next round of receipts is now most of a second away
+			id := ana.tell("good night")
+			ben.markRead(ben.untilShown(id))
+			ben.stop()
+			ana.untilReadBy(id, "Ben")
+		})
+	}
+}

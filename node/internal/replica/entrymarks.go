@@ -67,7 +67,7 @@ func (p *presence) finalIndexOf(id ordering.EntryID) uint64 {
 	if cached {
 		return index
 	}
-	row, _ := p.Host.Store.Find(p.state.ctx, p.ID, ordering.OriginTag(id.Origin), id.Seq) // zero after an error
+	row, _ := p.Host.Store.Find(context.WithoutCancel(p.state.ctx), p.ID, ordering.OriginTag(id.Origin), id.Seq) // zero after an error
 	if p.finalIndexes == nil {
 		p.finalIndexes = make(map[ordering.EntryID]uint64)
 	}
@@ -88,7 +88,8 @@ func (p *presence) isUnprovable(index uint64) bool {
 // newestChains returns the chains of the last final lines up to an index, for an entry mark that stands in for an index mark.
 func (p *presence) newestChains(upTo uint64) ordering.Vector {
 	count := min(upTo, maxUnprovable)
-	rows, _ := p.Host.Store.Finals(p.state.ctx, p.ID, upTo-count, int(count)) // the next round tries again
+	ctx := context.WithoutCancel(p.state.ctx)
+	rows, _ := p.Host.Store.Finals(ctx, p.ID, upTo-count, int(count)) // the next round tries again
 	chains := make(ordering.Vector)
 	for i := range rows {
 		id := rows[i].ID
@@ -125,11 +126,9 @@ func (p *presence) noteSeenEntries(now time.Time, key ed25519.PrivateKey, name s
 	if !p.sharesReading() {
 		return false
 	}
-	seen, err := p.Host.Store.SeenBeyondIndex(p.state.ctx, p.ID)
+	seen, err := p.Host.Store.SeenBeyondIndex(context.WithoutCancel(p.state.ctx), p.ID)
 	if err != nil {
-		if p.state.ctx.Err() == nil {
-			p.Log.Warn("could not find the lines that were read", "err", err)
-		}
+		p.Log.Warn("could not find the lines that were read", "err", err)
 		return false
 	}
 	p.confirmEntries(now, key, name, seen)
@@ -156,6 +155,19 @@ func (p *presence) signOwnMarks() {
 		now := p.Host.Now()
 		p.noteRead(now, own.Key, own.Name)
 		p.noteSeenEntries(now, own.Key, own.Name)
+	}
+}
+
+// sendLastRound sends the receipts that would have waited for the next round. The room calls it when it stops, because
+// people often quit right after reading, and the next meeting may be days away.
+func (p *presence) sendLastRound() {
+	if len(p.peers) == 0 {
+		return
+	}
+	p.signOwnMarks()
+	if !p.Due.IsZero() {
+		p.Due = p.Host.Now()
+		p.SendDue(p.Due)
 	}
 }
 

@@ -321,11 +321,9 @@ func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) 
 	if !p.sharesReading() {
 		return
 	}
-	upTo, err := p.Host.Store.SeenUpTo(p.state.ctx, p.ID)
+	upTo, err := p.Host.Store.SeenUpTo(context.WithoutCancel(p.state.ctx), p.ID)
 	if err != nil {
-		if p.state.ctx.Err() == nil {
-			p.Log.Warn("could not read how far was read", "err", err)
-		}
+		p.Log.Warn("could not read how far was read", "err", err)
 		return
 	}
 	p.confirm(now, key, name, upTo)

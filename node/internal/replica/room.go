@@ -313,6 +313,9 @@ func (r *Room) Run(ctx context.Context) error {
 	}
 	r.drain()
 	r.flush()
+	if !r.broken {
+		r.presence.sendLastRound()
+	}
 	r.leave(timer)
 	r.separation.shutdown()
 	r.saveDelivery()
