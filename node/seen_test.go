@@ -2,6 +2,7 @@ package node
 
 import (
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -47,5 +48,40 @@ func TestMessageThatComesThroughAnotherMemberUpdatesLastSeen(t *testing.T) {
 		if seen.Before(written) {
 			t.Errorf("the member was last seen at %v, but wrote after %v", seen, written)
 		}
+	})
+}
+
+func TestAListOfMembersThatFollowsTheChangesHasTheLastSeenTimes(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n1", "n2", "n3")
+		a, b, c := nodes[0], nodes[1], nodes[2]
+		allConnected(a, b, c)
+		switchOff(a, b, c)
+		time.Sleep(aWeek)
+		b.workAlone(func() { b.say("still here") })
+		meetBriefly(b, c)
+		switchOn(a)
+		var shown atomic.Pointer[[]chat.Member]
+		changes := a.Changes(t.Context())
+		go func() {
+			for change := range changes {
+				if members, err := a.Members(t.Context(), lobby); err == nil && (change.Node || change.All) {
+					shown.Store(&members)
+				}
+			}
+		}()
+		wantCurrent := func(when string) {
+			time.Sleep(meetingTime)
+			for i, m := range must(a.Members(t.Context(), lobby))(t) {
+				if got := (*shown.Load())[i].Seen; !got.Equal(m.Seen) {
+					t.Errorf("%s, %s is shown as last seen at %v, want %v", when, m.Name, got, m.Seen)
+				}
+			}
+		}
+		switchOn(c)
+		wantCurrent("after a message came through another member")
+		switchOff(c)
+		wantCurrent("after a member quit")
 	})
 }

@@ -227,11 +227,12 @@ func (vs *views) notifyChanges(old, v *roomview.View, membersChanged bool) {
 	} else {
 		from = chat.FirstOf(from, vs.receivedFrom(old.Held, v.Held))
 	}
+	memberListChanged := membersChanged || old != nil && !sameLastSeen(old, v)
 	switch {
 	// The room is not registered yet, so the notification would not be hidden from guests.
 	case old == nil && v.HiddenFromGuests():
-	case membersChanged, from != "", !sameSummary(old, v):
-		vs.Host.Notify(chat.Changes{Node: membersChanged, Rooms: map[string]string{v.Room.ID: from}})
+	case memberListChanged, from != "", !sameSummary(old, v):
+		vs.Host.Notify(chat.Changes{Node: memberListChanged, Rooms: map[string]string{v.Room.ID: from}})
 	case !v.SameStatus(old):
 		vs.Host.Notify(chat.Changes{})
 	}
@@ -249,6 +250,21 @@ func affectsAllLines(old, v *roomview.View) bool {
 // sameSummary reports whether old and v give readers, including phone users, the same summary of the room.
 func sameSummary(old, v *roomview.View) bool {
 	return v.Room.Equal(&old.Room) && v.Removed == old.Removed && v.SameForPhones(old)
+}
+
+// sameLastSeen reports whether both views have the same last-seen times of the absent members. It skips a large room, in
+// which the comparison is costly, and connections change often enough to keep the times current.
+func sameLastSeen(old, v *roomview.View) bool {
+	if len(v.Member) > core.SmallRoom {
+		return true
+	}
+	for d := range v.Member {
+		isAbsent := d != v.Origin.Device && !slices.Contains(v.Online, d) && !v.Heard[d]
+		if isAbsent && !v.LastSeen(d).Equal(old.LastSeen(d)) {
+			return false
+		}
+	}
+	return true
 }
 
 // guests returns the devices that may exchange room messages even if they are not members: voters, learners
