@@ -20,7 +20,7 @@ func TestAComputerWithoutANetworkSaysSo(t *testing.T) {
 	meet([]*member{a.member, b.member}, nil)
 	a.removeAdapter()
 	a.warns("This computer is not connected to a network.", true)
-	b.warns("Nobody else is online", true)
+	b.warns("other members are offline", true)
 	if status := b.command("status"); strings.Contains(status, "not connected to a network") || strings.Contains(status, "firewall") {
 		t.Errorf("the member that stayed names a cause:\n%s", status)
 	}

@@ -392,7 +392,7 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 		x.pass("members", "this node's rooms have no other members yet")
 	case len(reached) == 0 && reach.NamesCause(s.Warnings): // a warning already gives the cause
 	case len(reached) == 0:
-		x.note("members", fmt.Sprintf("Nobody else is online. Offline: %d.", away),
+		x.note("members", fmt.Sprintf("No other member is connected. Offline or out of reach: %d.", away),
 			"That is normal while the other computers are off. If they are on, check this computer's connection. "+
 				words.Elsewhere(s.Internet)+" "+firewall)
 	default:

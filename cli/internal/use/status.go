@@ -424,5 +424,5 @@ func aloneWords(rooms []chat.Room, search chat.InternetState) string {
 					"To add the mailbox's new link: tertulia mailbox add LINK --room %.12s", r.Mailboxes[0].Name, r.ID)
 		}
 	}
-	return "Nobody else is online, or the others are out of reach. " + words.Elsewhere(search)
+	return "The other members are offline, or out of reach. " + words.Elsewhere(search)
 }

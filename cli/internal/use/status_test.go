@@ -75,7 +75,7 @@ func TestStatusSaysHowEachPeerIsReachedOrWhyNot(t *testing.T) {
 		}
 	}
 	s.Peers = []chat.Peer{{Name: "n1", Title: "n1", State: chat.PeerLeft}}
-	if text := statusWords(s, nil); !strings.Contains(text, "Nobody else is online") {
+	if text := statusWords(s, nil); !strings.Contains(text, "other members are offline") {
 		t.Errorf("alone, it says %s", text)
 	}
 }
@@ -83,7 +83,7 @@ func TestStatusSaysHowEachPeerIsReachedOrWhyNot(t *testing.T) {
 func TestStatusNamesAMailboxThatMayHaveMovedInsteadOfBlamingTheNetwork(t *testing.T) {
 	s := chat.Status{Peers: []chat.Peer{{Name: "attic", Title: "attic", State: chat.PeerLeft}}}
 	text := statusWords(s, []chat.Room{{ID: "a", State: chat.Joined, Mailboxes: []chat.Mailbox{{Name: "attic"}}}})
-	if strings.Contains(text, "Nobody else is online") || !strings.Contains(text, "The mailbox attic may be offline, or may have a new address") {
+	if strings.Contains(text, "other members are offline") || !strings.Contains(text, "The mailbox attic may be offline, or may have a new address") {
 		t.Errorf("it says %s", text)
 	}
 }
