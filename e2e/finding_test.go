@@ -177,6 +177,10 @@ func (f *finding) findsBruno() {
 	w.clickOn(phrase.Send)
 	w.read("Forwarded to Bruno")
 	direct := f.has("Ana", "the forwarded message", func(m chat.Message) bool { return m.Text == "bring bread" && m.Forwarded != "" }).RoomID
+	eventually(f.t, "Bruno is asked", func() bool { // the message is shown while the history is still being fetched
+		room, err := f.bruno.Room(f.t.Context(), direct)
+		return err == nil && room.Waiting.Reason == chat.WaitRequest
+	})
 	f.must(f.bruno.AnswerRequest(f.t.Context(), direct, true))
 
 	w.clickOn(phrase.NewRoom)
