@@ -41,7 +41,8 @@ type Write struct {
 
 	ReadEntries ordering.Vector // marks the stored lines that the vector covers as read
 
-	changes bool // set by Commit if any of the lines modifies another line
+	changes    bool // set by Commit if any of the lines modifies another line
+	redirected bool // see Redirected
 }
 
 // Entry is an accepted entry together with its decrypted content.

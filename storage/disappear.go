@@ -35,8 +35,7 @@ func (t *writer) applyTimers(room int64, e *ordering.Entry, l *Line) {
 	} else if !e.Kind.Said() {
 		return
 	}
-	cause := causeUser
-	t.Find(`SELECT cause FROM dismissed`+ofLine, t.lineKey(room, message), &cause)
+	cause, _ := t.causeOfDismissal(room, message)
 	if changes && cause == causeExpired { // an edit brings new ciphertext, and a deletion may bring releases
 		t.storeExpiry(room, &Expiry{ID: message, Stage: StageReleased, Reported: true, Delivered: true})
 	}

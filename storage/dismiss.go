@@ -33,6 +33,12 @@ func (d *dismissal) Scan(cause any) error {
 	return nil
 }
 
+// causeOfDismissal returns why a line is dismissed. For a line that is not, it returns causeUser and false.
+func (t *writer) causeOfDismissal(room int64, id ordering.EntryID) (cause int, found bool) {
+	found = t.Find(`SELECT cause FROM dismissed`+ofLine, t.lineKey(room, id), &cause)
+	return cause, found
+}
+
 // Dismiss hides lines from local pages and searches and marks them as read. They stay in the final list, and
 // members can still fetch them and their files.
 func (s *Store) Dismiss(ctx context.Context, room ordering.RoomID, lines []ordering.EntryID) error {

@@ -118,6 +118,7 @@ func (t *writer) registerLine(id ordering.RoomID, room, num int64, r *newRow) in
 	t.stamps.add(id, r.stamp)
 	t.storePortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
 	t.storeLinkWords(num, x.Line)
+	t.noteTarget(room, x.Line)
 	shown := 1 + t.deduplicate(room, num, r.place, r.stamp)
 	if shown > 0 && r.read.mayBeUnread() {
 		t.keepUnread(room, num, r.place)
@@ -279,7 +280,10 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	about, aboutSeq := t.about(&o.Line)
 	values := appendLine(args{st.client, st.payload, about, aboutSeq, int(o.Line.Move)}, &o.Line)
 	t.Exec(updateOpened, append(values, num)...)
-	if !hidden {
+	t.noteTarget(room, &o.Line)
+	if hidden {
+		t.noteHidden(num, true)
+	} else {
 		fewer := t.deduplicate(room, num, place, st)
 		if !o.Line.Changes {
 			t.count(room, fewer)
@@ -348,6 +352,7 @@ func (t *writer) deduplicate(room, num int64, place []byte, st stamp) (shown int
 func (t *writer) hide(num int64, hidden bool) {
 	t.delta.invalidates = true
 	t.Exec(`UPDATE entries SET hidden = ? WHERE num = ?`, hidden, num)
+	t.noteHidden(num, hidden)
 }
 
 // shownDuplicate returns the last shown line other than num that has stamp st, or 0 if there is none. The result

@@ -263,7 +263,7 @@ func without(a, b []string) []string {
 // TestEveryFieldOfLineIsStoredAndReadBack.
 func TestJournalCoversEveryFieldOfWrite(t *testing.T) {
 	for of, fields := range map[reflect.Type]int{
-		reflect.TypeFor[Write](): 18, reflect.TypeFor[Entry](): 9,
+		reflect.TypeFor[Write](): 19, reflect.TypeFor[Entry](): 9,
 		reflect.TypeFor[control.Save](): 7, reflect.TypeFor[ordering.Seen](): 4, reflect.TypeFor[ordering.Source](): 4,
 		reflect.TypeFor[Author](): 5, reflect.TypeFor[Namesake](): 3,
 	} {

@@ -42,6 +42,8 @@ type writer struct {
 	deltas       map[ordering.RoomID]*lineDelta // line changes in this transaction
 	delta        *lineDelta                     // line changes in the room being written
 	changes      bool                           // the current Write has lines that modify others
+	repeats      []int64                        // hidden rows to which the current Write may have left references
+	redirected   bool                           // the current Write has redirected such a reference
 	grown        map[int64]bool                 // rooms that may need a new summary of their entries (outline.go)
 	converting   bool                           // the packer may have rows to convert
 	scrub        bool                           // the WAL needs truncating, e.g. after an erasure
@@ -151,8 +153,8 @@ func (t *writer) apply(w *Write) {
 	if reflect.DeepEqual(w, &Write{Room: w.Room, Put: w.Put}) {
 		return // only settings, so w.Room may be unset
 	}
-	t.changes = false
-	defer func() { w.changes = t.changes }()
+	t.changes, t.repeats, t.redirected = false, nil, false
+	defer func() { w.changes, w.redirected = t.changes, t.redirected }()
 	room := t.room(w.Room)
 	t.delta = t.deltas[w.Room]
 	if t.delta == nil {
@@ -185,6 +187,7 @@ func (t *writer) apply(w *Write) {
 	if w.Install != nil {
 		t.install(room, w.Install)
 	}
+	t.redirectRepeats(room)
 	if w.ReadTo != nil && !t.coversUnknownUnread(w) {
 		t.markRead(room, w.ReadTo)
 	}

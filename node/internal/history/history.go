@@ -81,7 +81,7 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 		return chat.Page{}, err
 	}
 	if q.Around != "" {
-		row, err := h.Row(ctx, r, q.Around)
+		row, err := h.shownCopy(ctx, r, q.Around)
 		if err != nil {
 			return chat.Page{}, err
 		}
@@ -145,6 +145,19 @@ func (h *History) Row(ctx context.Context, r *replica.Room, id string) (storage.
 		}
 	}
 	return storage.Row{}, chat.Errorf(chat.CodeNotFound, "There is no message %q in %s.", id, r.View().Meta.Name)
+}
+
+// shownCopy is like Row, but returns the shown copy of a repeated message, and an error for any other hidden line.
+func (h *History) shownCopy(ctx context.Context, r *replica.Room, id string) (storage.Row, error) {
+	row, err := h.Row(ctx, r, id)
+	if err != nil || !row.Hidden {
+		return row, err
+	}
+	shown, found, err := h.host.Store.Client(ctx, r.ID, row.ClientKey, row.ClientID)
+	if err == nil && !found {
+		err = chat.Errorf(chat.CodeNotFound, "The message is not part of the conversation.")
+	}
+	return shown, err
 }
 
 func (h *History) messagesOf(ctx context.Context, r *replica.Room, rows []storage.Row) []chat.Message {

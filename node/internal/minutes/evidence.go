@@ -222,7 +222,10 @@ func (f *evidenceCollector) addDeletion(ctx context.Context, m *message) error {
 		}
 		p, _ := ordering.DecodePayload(x.Payload)
 		if d, decided := entrytext.DecisionIn(x.Entry); decided {
-			p.Releases = d.Releases
+			p.Releases, p.ReplyTo = d.Releases, &d.Message
+		}
+		if p.ReplyTo != nil && *p.ReplyTo != m.row.ID { // the deletion of a hidden repeat proves nothing about this entry
+			continue
 		}
 		for _, r := range p.Releases {
 			f.released[r] = m

@@ -19,7 +19,7 @@ func (r *Room) noteDeletions(w *storage.Write) {
 		}
 		return k == ordering.LineEdited || k == ordering.LineDeleted
 	}
-	fresh := len(w.Opened) > 0 || slices.ContainsFunc(w.Entries, deletes)
+	fresh := len(w.Opened) > 0 || w.Redirected() || slices.ContainsFunc(w.Entries, deletes)
 	if fresh {
 		r.Deletes.Add(1)
 	}
