@@ -238,6 +238,43 @@ func TestPhoneResendsAMessageThatWasReadOnlyAtItsLostHost(t *testing.T) {
 	h.host.attach("Ana").hearsFrom("Bia", "My train arrives at 11")
 }
 
+func TestPhoneUsersEditsAndDeletionsSurviveAResendToAnotherMember(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up("--priority", "-1") // the vote stays with the first node, so the messages stay tentative
+	second.joins(h.host.command("invite"), "joined")
+	bruno := second.attach("Bruno")
+	bia := h.joins(second.phoneAddress("lobby").URL, "Bia")
+	bia.mayAsk(h.address)
+	bia.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	h.host.kill()
+	bia.writes("Come at 3")
+	bruno.hearsFrom("Bia", "Come at 3")
+	bia.acts("Come at 3", "Edit")
+	bia.writes("Come at 8")
+	bia.writes("The code is 4711")
+	bruno.hearsFrom("Bia", "The code is 4711")
+
+	second.kill()
+	h.host.up()
+	h.host.attach("Ana").hearsFrom("Bia", "The code is 4711")
+	if history := h.host.command("history", "--tentative"); strings.Contains(history, "Come at 3") {
+		t.Errorf("the page has resent a text that was edited since:\n%s", history)
+	}
+	bia.acts("The code is 4711", "Delete")
+	bia.taps(button("Delete for everybody"))
+	eventually(t, "the deletion is stored", func() bool { return !strings.Contains(h.host.command("history", "--tentative"), "4711") })
+
+	h.host.kill()
+	second.up()
+	second.attach("Bruno").writes("I am back")
+	bia.showsOnce("Come at 8", "I am back")
+	bia.do("lacks", row("The code is 4711"))
+	h.host.up()
+	eventually(t, "both copies are deleted", func() bool { return !strings.Contains(second.command("history", "--tentative"), "4711") })
+}
+
 func TestAPhoneReturnsToItsOwnMemberWhenTheOtherStopsServing(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

@@ -9,6 +9,7 @@ import { t } from "../words";
 import { deleteBlob, getBlob, putBlob } from "./blobs";
 import { giveBack } from "./compose";
 import { miss } from "./missed";
+import { forgetRevisionOf } from "./revisions";
 import { saved } from "./saved";
 import { reason, state, toast, update } from "./state";
 
@@ -91,10 +92,12 @@ function undoes(change: Omit<Draft, "clientId" | "written">, earlier: Draft): bo
   return opposites[change.kind] === earlier.kind && change.replyTo === earlier.replyTo && change.text === earlier.text;
 }
 
-/** Drops the draft of the message with the given key, so that it is not resent to another node. */
-function dropDraftOf(key?: string) {
+/** Forgets the earlier versions of a message that the user edits or deletes, so that they are neither resent nor shown again. */
+function forgetVersionsOf(key?: string) {
   const row = state.rows.flatMap<Row | Tile>((row) => row.album?.tiles ?? row).find((row) => row.key === key);
-  items.filter((item) => item.draft.clientId === row?.clientId).forEach(drop);
+  if (!row) return;
+  items.filter((item) => item.draft.clientId === row.clientId).forEach(drop);
+  forgetRevisionOf(row);
 }
 
 /** Stores, shows and sends a draft. Returns false if the outbox is full or the access code has expired. */
@@ -113,7 +116,7 @@ export async function post(
     drop(undone);
     return true;
   }
-  if (what.kind === "deleted") dropDraftOf(what.replyTo);
+  if (what.kind === "deleted" || what.kind === "edited") forgetVersionsOf(what.replyTo);
   lastWritten = Math.max(Date.now(), lastWritten + 1);
   const draft = { clientId: newId(), ...what, written: lastWritten };
   const item: Item = {

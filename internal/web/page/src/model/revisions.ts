@@ -1,24 +1,31 @@
 // Keeps showing the edits and deletions that a previous server has shown, while the current server lacks them.
-import type { Row } from "../protocol";
+import type { Row, Tile } from "../protocol";
 
-/** The edited and deleted messages of the open room as the previous servers have shown them, by key. */
+/** The edited and deleted messages of the open room as the previous servers have shown them, by `identityOf`. */
 const revised = new Map<string, Row>();
 /** The rows whose content comes from a previous server. */
 const restored = new WeakSet<Row>();
 
+/** A message that the page has handed to two servers has another key at each, until they meet. */
+const identityOf = (row: Row | Tile): string => row.clientId ?? row.key;
+
 /** Remembers the revised messages among the rows, before the page switches to another server. */
 export function rememberRevisions(rows: Row[]): void {
-  for (const row of rows) if (row.deleted || row.edits) revised.set(row.key, row);
+  for (const row of rows) if (row.deleted || row.edits) revised.set(identityOf(row), row);
 }
 
 export const forgetRevisions = (): void => revised.clear();
+
+export function forgetRevisionOf(row: Row | Tile): void {
+  revised.delete(identityOf(row));
+}
 
 /** Reports whether the current server lacks a revision that the rows show. */
 export const hasRestored = (rows: Row[]): boolean => rows.some((row) => restored.has(row));
 
 /** Returns a row from the current server, with the content that a previous server has shown if that content is newer. */
 export function withNewestRevision(row: Row): Row {
-  const known = revised.get(row.key);
+  const known = revised.get(identityOf(row));
   if (!known || !lacksRevision(row, known)) return row;
   const newest = known.deleted ? asDeleted(row, known) : asEdited(row, known);
   restored.add(newest);
