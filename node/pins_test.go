@@ -164,3 +164,16 @@ func TestErasedMessageLeavesNoFileKeyInExportAndNoUnknownLine(t *testing.T) {
 		}
 	})
 }
+
+func TestPinNamesItsAuthorByTheCurrentName(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := hosts(t, "Ana")[0]
+		ana.says(chat.Draft{Kind: chat.KindPinned, ReplyTo: ana.says(chat.Draft{Text: "Keys are under the pot"})})
+		ana.succeeds(ana.SetUsername(t.Context(), "Anabela"))
+		ana.says(chat.Draft{Text: "That is me"})
+		if by := must(ana.Pins(t.Context(), lobby))(t)[0].PinnedBy.Name; by != "Anabela" {
+			t.Errorf("the message is pinned by %q", by)
+		}
+	})
+}

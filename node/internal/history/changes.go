@@ -79,7 +79,11 @@ func (h *History) applyChanges(ctx context.Context, r *replica.Room, m *chat.Mes
 		if c.Kind == ordering.LineReacted && h.people.Blocks.Hides(ctx, c.ClientKey) {
 			continue
 		}
-		by := v.PersonOf(c.ClientKey, c.Line.Sender)
+		name := c.Line.Sender
+		if current, known := v.Authors.NameOf(c.ID.Origin.Device, c.ClientKey); known && c.Kind.Pins() {
+			name = current // a pin stays in view long after it was made
+		}
+		by := v.PersonOf(c.ClientKey, name)
 		local[by.ID] = h.isMine(ctx, c.ClientKey)
 		m.Take(&chat.Message{
 			Kind:     entrytext.KindOf(c.Kind, c.Deed),
