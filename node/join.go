@@ -3,8 +3,6 @@ package node
 import (
 	"context"
 	"crypto/rand"
-	"slices"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/node/devicebook"
@@ -14,18 +12,9 @@ import (
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomkey"
-	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
-)
-
-// Intervals and timeout of peer discovery through the DHT.
-const (
-	seekOften          = 30 * time.Second // while some room has no connected member
-	seekRarely         = 5 * time.Minute
-	reannounceInterval = 30 * time.Minute // between announcements of a room with connected members
-	seekTimeout        = 20 * time.Second
 )
 
 // CreateRoom makes a room with this device as its only member.
@@ -151,61 +140,6 @@ func (n *Node) useInvite(ctx context.Context, link string) (chat.Room, error) {
 	}
 	meta := replica.Unjoined(l, ordering.Lamport)
 	return n.open(ctx, &storage.Write{Room: l.Room, Meta: &meta})
-}
-
-// discoverPeers periodically announces in the DHT the rooms with absent members. While a room has no connected member, it
-// also looks up members there, and runs more often.
-func (n *Node) discoverPeers(ctx context.Context) error {
-	if n.cfg.NoDHT {
-		return nil
-	}
-	wait := seekOften
-	offered := map[ordering.RoomID]time.Time{} // when each room was last announced
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(wait):
-		}
-		wait = seekRarely
-		for _, r := range n.rooms.All() {
-			v := r.View()
-			if v.Meta.State != string(chat.Joined) || v.Private() {
-				continue
-			}
-			if len(v.Members) < 2 && len(n.host.Net.Peers()) == 0 {
-				continue
-			}
-			if len(v.Connected) > 0 && (isComplete(v) || n.host.Since(offered[r.ID]) < reannounceInterval) {
-				continue
-			}
-			lookup, cancel := context.WithTimeout(ctx, seekTimeout)
-			if len(v.Connected) == 0 {
-				wait = seekOften
-				if _, err := n.host.Net.FindPeers(lookup, r.ID); err != nil {
-					r.Log.Debug("rendezvous finds nobody", "err", err)
-				}
-			}
-			if err := n.host.Net.Provide(lookup, r.ID); err != nil {
-				r.Log.Debug("rendezvous not offered", "err", err)
-			} else {
-				offered[r.ID] = n.host.Now()
-			}
-			cancel()
-		}
-	}
-}
-
-// isComplete reports whether all other members of a room are online, so that none of them searches the DHT. In a large
-// room, most of them are connected only with peers of this node.
-func isComplete(v *roomview.View) bool {
-	for d := range v.Member {
-		isOnline := v.Heard[d] || slices.Contains(v.Connected, d)
-		if d != v.Origin.Device && !isOnline {
-			return false
-		}
-	}
-	return true
 }
 
 // LeaveRoom leaves a room and removes it from the list. The history stays on disk until DeleteRoom. The
