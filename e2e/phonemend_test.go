@@ -253,6 +253,8 @@ func TestPhoneUsersEditsAndDeletionsSurviveAResendToAnotherMember(t *testing.T) 
 	bruno.hearsFrom("Bia", "Come at 3")
 	bia.acts("Come at 3", "Edit")
 	bia.writes("Come at 8")
+	bia.sendsFile("Camera", sunset(t), "The lake")
+	bruno.hearsFrom("Bia", "The lake")
 	bia.writes("The code is 4711")
 	bruno.hearsFrom("Bia", "The code is 4711")
 
@@ -273,6 +275,9 @@ func TestPhoneUsersEditsAndDeletionsSurviveAResendToAnotherMember(t *testing.T) 
 	bia.do("lacks", row("The code is 4711"))
 	h.host.up()
 	eventually(t, "both copies are deleted", func() bool { return !strings.Contains(second.command("history", "--tentative"), "4711") })
+	if history := second.command("history", "--tentative"); strings.Count(history, "The lake") != 1 {
+		t.Errorf("the photo is not there exactly once:\n%s", history)
+	}
 }
 
 func TestAPhoneReturnsToItsOwnMemberWhenTheOtherStopsServing(t *testing.T) {

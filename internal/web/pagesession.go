@@ -54,10 +54,10 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 		v.session = present.Open(own, nil, u.lang, v.post)
 		markSeen(u.ctx, s.node, e)
 	} else {
-		if e.Watching {
-			e.Read = "" // without a mark, all existing messages count as read
-		}
 		phone := s.roomCaches.NewPhone(u.ctx, u.RoomID, u.Person, u.zone, reader.ParseMark(e.Read))
+		if e.Watching {
+			phone.ReadGap(u.ctx, u.now())
+		}
 		v.reader = phone
 		own = phone.Own
 		e.Room = u.RoomID

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/memo"
@@ -136,6 +137,22 @@ func (p *Phone) MarkSeen(ctx context.Context, _ string, ids []string) error {
 		p.setMark(next)
 	}
 	return nil
+}
+
+// maxGap is how old a message can be that was written during a failover.
+const maxGap = time.Minute
+
+// ReadGap marks the messages as read that were written while the page moved to this node. It does nothing if this node has an
+// older unread message, because that one may be off the screen.
+func (p *Phone) ReadGap(ctx context.Context, now time.Time) {
+	mark, _ := p.Mark()
+	recent, _ := p.cache.recent(ctx) // empty after an error
+	isOldAndUnread := func(m chat.Message) bool {
+		return p.unread.canBeUnread(&m) && !mark.covers(m.ID, m.Position) && now.Sub(m.Time) > maxGap
+	}
+	if len(recent.Messages) > 0 && !slices.ContainsFunc(recent.Messages, isOldAndUnread) {
+		_ = p.MarkRead(ctx, mark.Room, recent.Messages[len(recent.Messages)-1].Position) // at worst, they stay unread
+	}
 }
 
 // advance returns the mark of a guest who has read what old covers, and the messages up to the one that to names.

@@ -288,3 +288,21 @@ func TestMessageThatWasReadAtAnotherNodeStaysRead(t *testing.T) {
 		t.Errorf("the mark is %+v", next)
 	}
 }
+
+func TestFailoverMarksOnlyTheMessagesOfItsGapAsRead(t *testing.T) {
+	for age, wantUnread := range map[time.Duration]int{time.Second: 0, time.Hour: 1} {
+		n, now := newRoomNode(), time.Now()
+		first := n.messages[0]
+		old := Mark{Room: "room", Position: "ff", ID: "elsewhere/3", UpTo: first.Position, Beyond: chat.MessageSetOf("elsewhere/3")}
+		n.write("bea", 1)
+		n.messages[1].Time = now.Add(-age)
+		p := n.phone(t, old.Text(1))
+		p.ReadGap(t.Context(), now)
+		if got := n.room(t, p).Unread; got != wantUnread {
+			t.Errorf("after a message of the age %v, %d are unread", age, got)
+		}
+		if mark, _ := p.Mark(); !mark.Beyond.Has("elsewhere/3") {
+			t.Errorf("the mark %+v has lost a message that only the previous node has", mark)
+		}
+	}
+}

@@ -35,9 +35,8 @@ interface Stored {
   file?: { name: string; size: number; picture: boolean };
   /** The draft was written to a connection, so a node may have it even if none has answered. */
   tried?: boolean;
-  /** When a node first accepted the draft (`taken`), and the key of the last node that accepted it (`by`). */
+  /** When a node first accepted the draft. */
   taken?: number;
-  by?: string;
 }
 
 export interface Item extends Stored {
@@ -56,8 +55,8 @@ let items: Item[] = [];
 let lastWritten = 0;
 const sendingIn = new Set<string>();
 
-function store({ draft, quote, title, file, tried, taken, by }: Item) {
-  saved.set(`out/${draft.clientId}`, { draft, quote, title, file, tried, taken, by });
+function store({ draft, quote, title, file, tried, taken }: Item) {
+  saved.set(`out/${draft.clientId}`, { draft, quote, title, file, tried, taken });
 }
 
 /** Loads the drafts stored by an earlier page load or by another tab. */
@@ -227,9 +226,11 @@ export function settle(): void {
   }
 }
 
-/** Reports whether a draft must be sent on the current connection. A file is not resent to the node that accepted it. */
-const due = (item: Item) =>
-  line && !state.lacksRemoval && item.sentOn !== line && !(item.file && item.by === line.channel.server.key);
+/**
+ * Reports whether a draft must be sent on the current connection. An accepted file is never resent: each node encrypts it with
+ * another key, so the two messages would not be recognized as one.
+ */
+const due = (item: Item) => line && !state.lacksRemoval && item.sentOn !== line && !(item.file && item.taken);
 
 /** Returns a draft's send queue. Each room has a separate queue for files, so that text never waits for an upload. */
 const laneOf = ({ draft, file }: Item) => `${file ? "files" : "texts"} ${draft.room}`;
@@ -254,7 +255,7 @@ async function sendAll(lane: string) {
     if (!items.includes(item)) continue;
     if (!refusal) {
       failures = 0;
-      Object.assign(item, { sentOn: on, by: on?.channel.server.key, taken: item.taken ?? Date.now() });
+      Object.assign(item, { sentOn: on, taken: item.taken ?? Date.now() });
       store(item);
       setTimeout(update, item.draft.move ? moveMs : standInMs);
     } else if (!temporary(refusal)) refuse(item, refusal);
