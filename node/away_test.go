@@ -1,8 +1,10 @@
 package node
 
 import (
+	"errors"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -803,5 +805,19 @@ func TestMessageIsNotDeliveredByMeetingAMemberWhoHasLeft(t *testing.T) {
 				t.Errorf("%d members are said to have the message", received)
 			}
 		})
+	})
+}
+
+func TestRecoveryErrorSaysThatTheCreatorHasLeft(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := hosts(t, "Ana", "Bea")
+		ana, bea := nodes[0], nodes[1]
+		ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+		bea.until("Ana has left", func() bool { return bea.state(lobby).Members == 1 })
+		refusal, _ := errors.AsType[*chat.Error](bea.RecoverRoom(t.Context(), lobby))
+		if refusal == nil || !strings.Contains(refusal.Hint, "Ana, is no longer a member") {
+			t.Errorf("the answer is %#v", refusal)
+		}
 	})
 }

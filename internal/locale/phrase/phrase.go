@@ -152,7 +152,7 @@ const (
 	RecoverRemovedAbout = "Messages then become final without {{.Names}}. Do this while as many members as possible are online. What they wrote is kept if a member already has it. The order of some messages may change for the others, and poll results too."
 	RecoverOldNeeds     = "A computer was restored or moved, or has downloaded this conversation anew. New messages stay unconfirmed, because they are still waiting for its earlier copy."
 	RecoverOldAbout     = "Do this only if the earlier installation will never run again. If it does run, no message is lost, but the order of some messages may change on it. Poll results may change too."
-	Split               = "The members do not all see the messages in the same order. That can happen after a backup was restored, or until a repair has reached everybody. If it lasts, repair the order in the conversation’s info, on the computer that began the conversation."
+	Split               = "The members do not all see the messages in the same order. That can happen after a backup was restored, or until a repair has reached everybody. If it lasts, repair the order in the conversation’s info, on the computer that began the conversation. If its owner has left, invite them back first."
 	RepairOrder         = "Repair the order"
 	RepairOrderNeeds    = "The members do not all see the messages in the same order."
 	RepairOrderAbout    = "All members will adopt this computer’s message order. Some messages may change places for the others. Poll results may change too."

@@ -144,7 +144,11 @@ func (h *History) Row(ctx context.Context, r *replica.Room, id string) (storage.
 			return row, err
 		}
 	}
-	return storage.Row{}, chat.Errorf(chat.CodeNotFound, "There is no message %q in %s.", id, r.View().Meta.Name)
+	return storage.Row{}, errNoMessage(r, id)
+}
+
+func errNoMessage(r *replica.Room, id string) error {
+	return chat.Errorf(chat.CodeNotFound, "There is no message %q in %s.", id, r.View().Meta.Name)
 }
 
 // shownCopy is like Row, but returns the shown copy of a repeated message, and an error for any other hidden line.
@@ -155,7 +159,7 @@ func (h *History) shownCopy(ctx context.Context, r *replica.Room, id string) (st
 	}
 	shown, found, err := h.host.Store.Client(ctx, r.ID, row.ClientKey, row.ClientID)
 	if err == nil && !found {
-		err = chat.Errorf(chat.CodeNotFound, "The message is not part of the conversation.")
+		err = errNoMessage(r, id)
 	}
 	return shown, err
 }
