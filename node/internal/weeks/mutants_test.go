@@ -43,7 +43,7 @@ var mutants = []mutant{
 		file:    "../../ordering/room/finality.go",
 		right:   "if f.overrunsCut(c) {",
 		wrong:   "if f.overrunsCut(c) && !BUG {",
-		promise: promiseOfLowTraffic,
+		promise: promiseOfNoEntry,
 		story:   "heir-omits-a-final-entry",
 	},
 	{
@@ -99,8 +99,9 @@ var mutants = []mutant{
 		bug:     "a person's second device is taken for an outsider",
 		file:    "registry/contacts.go",
 		right:   "!slices.ContainsFunc(g.All(), signed) {",
-		wrong:   "(!slices.ContainsFunc(g.All(), signed) || BUG && v.FirstOf(m.Device) != m.Device) {",
+		wrong:   "!slices.ContainsFunc(g.All(), signed) || BUG && v.FirstOf(m.Device) != m.Device {",
 		promise: "all devices of the members are in the room, and no others",
+		story:   "rota-direct-accepted-on-two-devices",
 	},
 	{
 		bug:     "minutes have the roll of the day on which they are drawn up",
@@ -108,14 +109,6 @@ var mutants = []mutant{
 		right:   "c.RollAt(ctx, attendanceIndex(rows, m, cards))",
 		wrong:   "c.RollAt(ctx, map[bool]uint64{false: attendanceIndex(rows, m, cards), true: 1 << 40}[BUG])",
 		promise: "minutes have the attendance and the results of the meeting",
-	},
-	{
-		bug:     "members adopt each other's empty entries",
-		file:    "../../ordering/lamport/adopt.go",
-		right:   "x.Kind != ordering.KindNull\n",
-		wrong:   "x.Kind != ordering.KindNull || BUG\n",
-		promise: promiseOfNoEntry,
-		story:   "rota-two-who-never-met-rest",
 	},
 	{
 		bug:     "a run that the leader refuses is offered for ever",
@@ -127,11 +120,19 @@ var mutants = []mutant{
 	},
 	{
 		bug:     "the address of an absent member is not passed on",
-		file:    "../addresses.go",
-		right:   "n.share(d)",
-		wrong:   "if !BUG { n.share(d) }",
+		file:    "../../p2p/records.go",
+		right:   "ok && other != d {",
+		wrong:   "ok && other != d && !(BUG && r.peers.links[other].session() == nil) {",
 		promise: "members who are on together connect",
 		story:   "rota-two-who-never-met-rest",
+	},
+	{
+		bug:     "an absent member's address is passed on only in the rooms that it had when the address arrived",
+		file:    "../peers.go",
+		right:   "SignedAddrs(d) != nil {",
+		wrong:   "SignedAddrs(d) != nil && !BUG {",
+		promise: "members who are on together connect",
+		story:   "rota-address-of-member-known-from-another-room",
 	},
 	{
 		bug:     "a read receipt waits for a majority",
