@@ -1075,3 +1075,28 @@ func TestAuthorErasesADeletedMessageThatIsNotFinalYet(t *testing.T) {
 		}
 	})
 }
+
+func TestReactionThatArrivesAfterTheDeletionOfItsMessageIsHidden(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := hosts(t, "Ana", "Bea")
+		ana, bea := nodes[0], nodes[1]
+		id := ana.says(chat.Draft{Text: "oops"})
+		bea.untilShown(id)
+		bea.stop()
+		ana.says(chat.Draft{Kind: chat.KindDeleted, ReplyTo: id})
+		time.Sleep(meetingTime)
+		ana.stop()
+		var reaction string
+		bea.workAlone(func() {
+			reaction = must(bea.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindReacted, ReplyTo: id, Text: "👍"}))(t).ID
+		})
+		switchOn(ana, bea)
+		time.Sleep(meetingTime)
+		for _, r := range nodes {
+			if m := must(r.Info(t.Context(), lobby, reaction))(t).Message; !m.Hidden {
+				t.Errorf("%s shows the reaction: %+v", r.NodeID(), m)
+			}
+		}
+	})
+}

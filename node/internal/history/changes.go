@@ -22,7 +22,10 @@ func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message
 	arrivedErased := c.Kind == ordering.LineEdited && c.Line.Empty() && c.Line.ReplyTo == nil
 	targetErased := of.Kind.Said() && of.Line.Empty()
 	erasedWithTarget := targetErased && c.Line.Empty() && c.Kind != ordering.LineDeleted
+	isReaction := c.Kind == ordering.LineReacted || c.Kind == ordering.LineUnreacted
 	switch {
+	case isReaction && targetErased: // it arrived after the erasure, which would have included it
+		m.Hide()
 	case c.Kind == ordering.LineEdited && of.Line.Empty() && of.Line.Sender == "": // the target arrived already erased
 		m.Hide()
 	case c.Kind == ordering.LineEdited && entrytext.IsResult(&of): // older versions allowed editing a result
