@@ -10,9 +10,8 @@ import (
 	"tertulia/internal/meeting/minutes"
 )
 
-// resentApart returns Ana's and Bea's stopped nodes. A phone user has handed the same texts to both while they were apart, and
-// act has run at one of them, with the ids of its copies.
-func resentApart(t *testing.T, actor int, texts []string, act func(at *rig, kim *phone, ids []string)) []*rig {
+// servingApart returns Ana's and Bea's stopped nodes, and a code with which the phone user Kim can visit either.
+func servingApart(t *testing.T) ([]*rig, chat.PhoneAddress) {
 	t.Helper()
 	nodes := hosts(t, "Ana", "Bea")
 	code := nodes[0].openPhones()
@@ -20,6 +19,14 @@ func resentApart(t *testing.T, actor int, texts []string, act func(at *rig, kim 
 	nodes[1].openPhones()
 	time.Sleep(meetingTime)
 	switchOff(nodes...)
+	return nodes, code
+}
+
+// resentApart returns the nodes of servingApart. Kim has handed the same texts to both while they were apart, and
+// act has run at one of them, with the ids of its copies.
+func resentApart(t *testing.T, actor int, texts []string, act func(at *rig, kim *phone, ids []string)) []*rig {
+	t.Helper()
+	nodes, code := servingApart(t)
 	for i, r := range nodes {
 		r.workAlone(func() {
 			kim := r.visit(passOf(code, 1, ""))
@@ -116,4 +123,26 @@ func TestMinutesVerifyAfterEitherCopyOfAResentMessageWasDeleted(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestPhoneUsersRenameIsShownOnceAlthoughEachMemberWritesIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, code := servingApart(t)
+		for _, r := range nodes {
+			r.workAlone(func() { r.visit(passOf(code, 1, "Kimberly")) })
+		}
+		switchOn(nodes...)
+		caughtUp(nodes...)
+		ana := nodes[0]
+		if renames := ana.phoneLines(chat.KindRenamed); len(renames) != 1 {
+			t.Errorf("the lines are %q", ana.list())
+		}
+		for _, name := range []string{"Kim", "Kimberly"} {
+			ana.visit(passOf(code, 1, name))
+		}
+		if got := ana.phonesAt(ana); !slices.Equal(got, []string{"Kimberly"}) {
+			t.Errorf("after the same rename was made again, the phone users are %q", got)
+		}
+	})
 }

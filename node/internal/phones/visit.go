@@ -306,12 +306,20 @@ func (vs *visits) announce(ctx context.Context, r *replica.Room, key ed25519.Pri
 			}
 		}
 	}
-	switch known := r.View().Phones.Find(person); {
-	case known == nil:
+	known := r.View().Phones.Find(person)
+	if known == nil {
 		return errFull
-	case known.Name != name:
-		payload := ordering.Payload{Name: name, Text: known.Name}
-		return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LineRenamed, uuid.NewString(), payload))
+	}
+	// Every member that has missed the rename writes it again. With the first client id, the line is shown only once. The
+	// second is needed if the person has made the same change before.
+	payload := ordering.Payload{Name: name, Text: known.Name}
+	for _, id := range []uuid.UUID{uuid.NewSHA1(uuid.Nil, payload.Encode()), uuid.New()} {
+		if r.View().Phones.Find(person).Name == name {
+			break
+		}
+		if err := r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LineRenamed, id.String(), payload)); err != nil {
+			return err
+		}
 	}
 	return nil
 }
