@@ -206,6 +206,10 @@ func TestPhoneHoldsBackMessagesAtAMemberThatHasMissedARemoval(t *testing.T) {
 	isUnaware := saying("status", "The computer of Bruno has not learnt yet that a member was removed.")
 	p.sees(isUnaware)
 	p.writes("The money is in the tea tin")
+	p.starts("Poll", "Question", "Do we move the tea tin?")
+	p.do("fill", named("textbox", "Option 1"), "Yes")
+	p.do("fill", named("textbox", "Option 2"), "No")
+	p.taps(button("Create"))
 	bruno.writes("Anybody there?")
 	p.sees(row("Anybody there?"))
 	if history := second.command("history", "lobby", "--tentative"); strings.Contains(history, "tea tin") {
@@ -213,7 +217,34 @@ func TestPhoneHoldsBackMessagesAtAMemberThatHasMissedARemoval(t *testing.T) {
 	}
 	h.host.up()
 	bruno.hearsFrom("Bia", "The money is in the tea tin")
+	p.sees(choice("radio", "Yes"))
 	p.do("lacks", isUnaware)
+}
+
+func TestQueuedVoteWaitsAtAMemberThatLacksThePoll(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	p := h.joins(h.address, "Bia")
+	p.mayAsk(other)
+	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	second.kill()
+	h.ana.order(map[string]any{"poll": "Where do we sing?", "options": []string{"Hall", "Park"}})
+	p.sees(choice("radio", "Park"))
+	h.host.kill()
+	p.taps(choice("radio", "Park"))
+	p.sees(wording("Not sent yet"))
+
+	second.up()
+	bruno := second.attach("Bruno")
+	p.writes("Anybody there?")
+	bruno.hearsFrom("Bia", "Anybody there?")
+	h.host.up()
+	eventually(t, "the vote is counted", func() bool { return strings.Contains(second.command("cards"), "1 vote") })
 }
 
 func TestPhoneResendsAMessageThatWasReadOnlyAtItsLostHost(t *testing.T) {

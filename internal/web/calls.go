@@ -156,6 +156,8 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 		Written:     time.UnixMilli(d.Written),
 	})
 	switch {
+	case chat.CodeOf(err) == chat.CodeNotFound && s.lacksTarget(d):
+		return missingTargetError{err}
 	case err != nil:
 	case kind == chat.KindMove:
 		s.session.NoteMove()
@@ -164,6 +166,19 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 		s.session.NoteAnswer()
 	}
 	return err
+}
+
+// missingTargetError is the refusal of a draft that refers to a message which the node does not have.
+type missingTargetError struct{ error }
+
+func (e missingTargetError) Unwrap() error { return e.error }
+
+func (s *draftSender) lacksTarget(d *draft) bool {
+	if d.ReplyTo == "" {
+		return false
+	}
+	_, err := s.node.Page(s.ctx, chat.PageQuery{Room: d.Room, Around: d.ReplyTo, Limit: 1})
+	return chat.CodeOf(err) == chat.CodeNotFound
 }
 
 // updateViewport records which messages the page displays. It ignores the scroll state if the session has requested a

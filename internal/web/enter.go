@@ -179,6 +179,7 @@ func explain(log *slog.Logger, lang locale.Language, err error) *refusal {
 	}
 	r := &refusal{Code: chat.CodeOf(err), SignedOut: errors.Is(err, chat.ErrSignedOut)}
 	r.Text, r.Hint = lang.Explain(err)
+	_, r.Missing = errors.AsType[missingTargetError](err)
 	if r.Code == chat.CodeInternal {
 		log.Debug("page not served", "err", err)
 	}

@@ -232,6 +232,8 @@ type refusal struct {
 	Holder string `json:"holder,omitempty"`
 	// An administrator has signed this browser out. It can start again, and claim to be the same person.
 	SignedOut bool `json:"signedOut,omitempty"`
+	// The node does not have the message to which a draft refers. Another member may still bring it.
+	Missing bool `json:"missing,omitempty"`
 }
 
 func (r *refusal) Error() string { return r.Text }

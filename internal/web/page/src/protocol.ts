@@ -282,6 +282,8 @@ export interface Refusal {
   holder?: string;
   /** An administrator has signed this browser out. It can start again, and claim to be the same person. */
   signedOut?: boolean;
+  /** The node does not have the message to which a draft refers. Another member may still bring it. */
+  missing?: boolean;
 }
 
 /** View contains the parts of the view that changed since the previous update. */

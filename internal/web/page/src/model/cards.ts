@@ -1,6 +1,7 @@
 // Looks up cards (polls and similar) and tracks the user's pending moves on them, such as votes.
 import { ask, temporary } from "../net/calls";
 import type { Card, Draft, Move, Refusal } from "../protocol";
+import { t } from "../words";
 import { forgetMissed } from "./missed";
 import { movesOn, post, waitsOn } from "./outbox";
 import { saved } from "./saved";
@@ -58,8 +59,12 @@ export function play(room: string, card: string, move: Move): Promise<boolean> {
   return post({ room, kind: "move", replyTo: card, move }, undefined, undefined, cardOf(card)?.title);
 }
 
-/** Sends a form's draft and returns any error for the form to show. After a temporary error, it queues the draft instead. */
+/**
+ * Sends a form's draft and returns any error for the form to show. After a temporary error, or at a node that has missed a
+ * removal, it queues the draft instead.
+ */
 export async function submit(draft: Omit<Draft, "written">): Promise<Refusal | undefined> {
+  if (state.lacksRemoval) return (await post(draft)) ? undefined : { code: "busy", text: t("PageOutboxFull") };
   const { error } = await ask({ call: "send", draft: { ...draft, written: Date.now() } });
   if (error && temporary(error) && (await post(draft))) return;
   return error;

@@ -24,6 +24,8 @@ const moveMs = 2000;
 /** How long a change may be unanswered before its message shows that it waits. */
 const answerMs = 400;
 const maxRetryMs = 8000;
+/** How long a reply or a change waits for a node that has its message. */
+const awaitTargetMs = 7 * 24 * 3600_000;
 export const idPrefix = "page-";
 export const newId = () => idPrefix + bytesToHex(randomBytes(16));
 
@@ -46,7 +48,7 @@ export interface Item extends Stored {
   uploading?: AbortController;
   /** The connection that was open when the draft was written. */
   writtenOn?: typeof line;
-  /** The connection on which the draft was accepted. */
+  /** The connection on which the draft was accepted, or on which its retry is scheduled. */
   sentOn?: typeof line;
   hasRow?: boolean;
 }
@@ -258,13 +260,27 @@ async function sendAll(lane: string) {
       Object.assign(item, { sentOn: on, taken: item.taken ?? Date.now() });
       store(item);
       setTimeout(update, item.draft.move ? moveMs : standInMs);
-    } else if (!temporary(refusal)) refuse(item, refusal);
+    } else if (awaitsTarget(item, refusal)) postpone(item, on);
+    else if (!temporary(refusal)) refuse(item, refusal);
     else if (on === line) {
       if (failures === 2 && refusal.code === "busy") toast(reason(refusal));
       await sleep(Math.min(500 * 2 ** failures++, maxRetryMs));
     }
   }
   sendingIn.delete(lane);
+}
+
+/** Reports whether a reply or a change, such as a vote, must wait for its message. A file would be uploaded at each retry. */
+const awaitsTarget = ({ draft, taken, file }: Item, { missing }: Refusal) =>
+  missing && !taken && !file && Date.now() - draft.written < awaitTargetMs;
+
+/** Retries a draft later, and lets the others of its queue pass meanwhile. */
+function postpone(item: Item, on: typeof line) {
+  item.sentOn = on;
+  setTimeout(() => {
+    if (!item.taken) item.sentOn = undefined;
+    flush();
+  }, maxRetryMs);
 }
 
 async function sendFile(item: Item, name: string) {
