@@ -232,7 +232,16 @@ export function settle(): void {
  * Reports whether a draft must be sent on the current connection. An accepted file is never resent: each node encrypts it with
  * another key, so the two messages would not be recognized as one.
  */
-const due = (item: Item) => line && !state.lacksRemoval && item.sentOn !== line && !(item.file && item.taken);
+function due(item: Item): boolean {
+  if (!line || state.lacksRemoval || item.sentOn === line) return false;
+  return !(item.file && item.taken) && !followsPostponed(item);
+}
+
+/** Reports whether an earlier draft about the same message is postponed. If it were sent second, the older change would win. */
+function followsPostponed(item: Item): boolean {
+  const earlier = items.slice(0, items.indexOf(item));
+  return earlier.some(({ draft, sentOn, taken }) => sentOn && !taken && draft.replyTo === item.draft.replyTo);
+}
 
 /** Returns a draft's send queue. Each room has a separate queue for files, so that text never waits for an upload. */
 const laneOf = ({ draft, file }: Item) => `${file ? "files" : "texts"} ${draft.room}`;
