@@ -105,7 +105,10 @@ func (f *tailCache) takeEntries(room *roomEnd, entries []Entry, n *lineDelta) bo
 		if x.Line == nil {
 			continue
 		}
-		if x.Expiry != nil || x.UnreadOnceOpened || !x.Line.fitsJournal() || f.refersToRepeat(room.id, x.Line) {
+		if x.Expiry != nil || x.UnreadOnceOpened || !x.Line.fitsJournal() {
+			return false
+		}
+		if f.refersToRepeat(room.id, x.Line) {
 			return false
 		}
 		if !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {

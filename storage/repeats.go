@@ -17,7 +17,7 @@ import (
 // isRepeat is true for a hidden line that may have a shown copy.
 const isRepeat = `branch = 0 AND hidden = 1 AND stamp IS NOT NULL AND about IS NULL`
 
-// noteTarget remembers the line that l refers to, if that line is a repeat.
+// noteTarget queues the message that l answers or changes for redirectRepeats, if that message is a hidden repeat.
 func (t *writer) noteTarget(room int64, l *Line) {
 	if l.ReplyTo == nil {
 		return
@@ -60,14 +60,15 @@ func (t *writer) redirectRepeats(room int64) {
 	t.repeats = nil
 }
 
-// redirect points the replies and changes of the line from at the line to, and passes on the user's dismissal. If to has
-// disappeared, the changes stay with from, whose own timer erases them.
-func (t *writer) redirect(room int64, from, to ordering.EntryID) {
-	if cause, found := t.causeOfDismissal(room, to); found && cause != causeUser {
+// redirect points the replies and changes of a repeat at the shown copy. If the user has deleted the repeat on this computer,
+// it dismisses the shown copy too. It does nothing if a timer hides the shown copy, so that the repeat's own timer still erases
+// the changes.
+func (t *writer) redirect(room int64, repeat, shown ordering.EntryID) {
+	if cause, found := t.causeOfDismissal(room, shown); found && cause != causeUser {
 		return
 	}
-	if cause, found := t.causeOfDismissal(room, from); found && cause == causeUser {
-		t.dismiss(room, []ordering.EntryID{to}, causeUser)
+	if cause, found := t.causeOfDismissal(room, repeat); found && cause == causeUser {
+		t.dismiss(room, []ordering.EntryID{shown}, causeUser)
 	}
 	type referrer struct {
 		num   int64
@@ -80,12 +81,12 @@ func (t *writer) redirect(room int64, from, to ordering.EntryID) {
 	const update = `UPDATE entries SET reply = ?4,
 		about = iif(about IS NULL, NULL, ?2), about_seq = iif(about IS NULL, NULL, ?3) WHERE room = ?1 AND num = ?5`
 	columns := func(r *referrer) []any { return []any{&r.num, query.Entry(&r.entry)} }
-	oldKey, newKey := encodeIDs([]ordering.EntryID{from}), encodeIDs([]ordering.EntryID{to})
-	for _, r := range query.FindAll(t.Writer, selectReferrers, t.lineKey(room, from, oldKey), columns) {
+	oldKey, newKey := encodeIDs([]ordering.EntryID{repeat}), encodeIDs([]ordering.EntryID{shown})
+	for _, r := range query.FindAll(t.Writer, selectReferrers, t.lineKey(room, repeat, oldKey), columns) {
 		if namesOneCopy(r.entry) {
 			continue
 		}
-		t.Exec(update, t.lineKey(room, to, newKey, r.num)...)
+		t.Exec(update, t.lineKey(room, shown, newKey, r.num)...)
 		t.delta.invalidates = true
 		t.changes = true
 		t.redirected = true
@@ -105,7 +106,8 @@ func namesOneCopy(e *ordering.Entry) bool {
 // Commit.
 func (w *Write) Redirected() bool { return w.redirected }
 
-// refersToRepeat reports whether l may have to be redirected. After an error it reports true.
+// refersToRepeat reports whether l is a reply to a hidden repeat. Such a line must bypass the journal, which does not redirect
+// it. After an error the result is true.
 func (f *tailCache) refersToRepeat(room ordering.RoomID, l *Line) bool {
 	if l.ReplyTo == nil {
 		return false
