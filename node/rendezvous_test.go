@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/testing/memnet"
 )
 
 func TestGroupsWithNobodyOnCostLittleInTheDHT(t *testing.T) {
@@ -28,10 +27,7 @@ func TestGroupsWithNobodyOnCostLittleInTheDHT(t *testing.T) {
 		}
 		absent.stop()
 		time.Sleep(15 * time.Minute)
-		sockets := a.cfg.sockets.(*memnet.Host)
-		before := sockets.Sent()
-		time.Sleep(20 * time.Minute)
-		if perMinute := (sockets.Sent() - before) / 20; perMinute > maxBytesPerMinute {
+		if perMinute := a.sentPerMinute(20 * time.Minute); perMinute > maxBytesPerMinute {
 			t.Errorf("the node sends %d bytes a minute, want at most %d", perMinute, maxBytesPerMinute)
 		}
 	})

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/testing/memnet"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/replica"
@@ -164,10 +163,7 @@ func TestWaitingNewcomerSendsLittleAndStillGetsInSoon(t *testing.T) {
 		bob.stop()
 		carla, _ := knocks(t, "n3", ana.onlyBy())
 		time.Sleep(5 * time.Minute)
-		sockets := carla.cfg.sockets.(*memnet.Host)
-		before := sockets.Sent()
-		time.Sleep(10 * time.Minute)
-		if perMinute := (sockets.Sent() - before) / 10; perMinute > maxBytesPerMinute {
+		if perMinute := carla.sentPerMinute(10 * time.Minute); perMinute > maxBytesPerMinute {
 			t.Errorf("the newcomer sends %d bytes a minute, want at most %d", perMinute, maxBytesPerMinute)
 		}
 		ana.acceptsCarla()

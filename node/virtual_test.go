@@ -92,3 +92,11 @@ func TestARoomAgreesAfterAPartitionAndAWeekOffOnALossyNetwork(t *testing.T) {
 		sameLists(6, nodes...)
 	})
 }
+
+// sentPerMinute lets a period pass, and returns how many bytes r has sent in each minute of it.
+func (r *rig) sentPerMinute(period time.Duration) int {
+	sockets := r.cfg.sockets.(*memnet.Host)
+	before := sockets.Sent()
+	time.Sleep(period)
+	return (sockets.Sent() - before) / int(period.Minutes())
+}
