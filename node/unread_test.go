@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -103,4 +104,38 @@ func TestUnreadMentionsFollowEditsAndRenames(t *testing.T) {
 		must(0, a.SetUsername(t.Context(), "Bia"))(t)
 		a.until("the mentions are still those of Ana", func() bool { return slices.Equal(a.state(lobby).Mentions, []string{edited, plain}) })
 	})
+}
+
+func TestNewlyLinkedDeviceHasTheSameUnreadMessages(t *testing.T) {
+	t.Parallel()
+	for _, hideRead := range []bool{false, true} {
+		t.Run(fmt.Sprint("receipts off: ", hideRead), func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				ana := allOff(t, "Ana", "Bob", "Eva")[0]
+				ana.workAlone(func() { ana.tell("before Cid") })
+				desk := ana.letsIn("Cid")
+				switchOn(ana, desk)
+				desk.succeeds(desk.SetUsername(t.Context(), "Cid"))
+				desk.succeeds(desk.SetRoomSettings(t.Context(), lobby, chat.RoomSettings{HideRead: hideRead}))
+				time.Sleep(meetingTime)
+				ana.tell("read at the desk")
+				time.Sleep(meetingTime)
+				desk.succeeds(desk.MarkRead(t.Context(), lobby, desk.state(lobby).Last.Position))
+				ana.tell("one")
+				ana.tell("two")
+				time.Sleep(meetingTime)
+				ana.stop()
+				time.Sleep(time.Hour)
+
+				laptop := desk.linkNew("laptop")
+				time.Sleep(meetingTime)
+				for _, r := range []*rig{desk, laptop} {
+					if unread := r.state(lobby).Unread; unread != 2 {
+						t.Errorf("%s has %d unread messages, want 2", r.host.NodeID, unread)
+					}
+				}
+			})
+		})
+	}
 }

@@ -172,9 +172,6 @@ func (b Book) devices(linked bool) (list []Device) {
 // NameOf returns the node id of a device, "" unless it is linked.
 func (b Book) NameOf(d ordering.DeviceKey) string { return b[deviceKey(d)].Value }
 
-// LinkedAt returns when d was linked or removed, in Unix milliseconds. It returns 0 for an unknown device.
-func (b Book) LinkedAt(d ordering.DeviceKey) int64 { return b[deviceKey(d)].At }
-
 // WasRemoved reports whether d was once linked and has been removed.
 func (b Book) WasRemoved(d ordering.DeviceKey) bool {
 	return b[deviceKey(d)].At > 0 && b.NameOf(d) == ""

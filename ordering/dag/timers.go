@@ -105,9 +105,18 @@ func (g *Graph) SeemsOlder(id ordering.EntryID, wallMS int64, d ordering.DeviceK
 
 // AdmittedBefore reports whether d is a member, and was admitted before wallMS by the clocks of the admitting members.
 func (g *Graph) AdmittedBefore(d ordering.DeviceKey, wallMS int64) bool {
+	sinceMS, isMember := g.MemberSince(d)
+	return isMember && sinceMS < wallMS
+}
+
+// MemberSince returns when d was admitted, by the clock of the admitting member. Of concurrent admissions, the last counts.
+func (g *Graph) MemberSince(d ordering.DeviceKey) (wallMS int64, isMember bool) {
 	m := &g.members
 	admits, _ := m.admits(m.all, d)
-	return len(admits) > 0 && !slices.ContainsFunc(admits, func(i int) bool { return m.list[i].wallMS >= wallMS })
+	for _, i := range admits {
+		wallMS = max(wallMS, m.list[i].wallMS)
+	}
+	return wallMS, len(admits) > 0
 }
 
 // AdmittedAt returns the Lamport timestamp at which the current membership of d began, or 0 if d is no member.

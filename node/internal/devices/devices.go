@@ -231,6 +231,9 @@ func (ds *Devices) acceptLink(ctx context.Context, d ordering.DeviceKey, req wir
 			return
 		}
 		c.usedBy = d
+		if len(b) == 0 {
+			ds.recordGroups(b, now)
+		}
 		b.Link(self, ds.host.NodeID, now.Add(-time.Millisecond))
 		b.Link(d, told.NameOf(d), now)
 		b.KeepConsent(d, self, consent, now)

@@ -120,6 +120,17 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	observeAll(b, people.ChoiceMailbox, ds.node.MailboxFacts(), now)
 }
 
+// recordGroups starts a book with the groups that the person is in, dated by their admissions. A linked device counts the
+// messages since then as unread, except for those that the person's read marks cover.
+func (ds *Devices) recordGroups(b devicebook.Book, now time.Time) {
+	for _, r := range ds.rooms.All() {
+		if v := r.View(); isStaying(v) && !v.Private() {
+			joined := time.UnixMilli(min(v.MemberSinceMS, now.UnixMilli()))
+			b.Set(people.ChoiceOf(people.ChoiceRoom, r.ID), people.Chosen, joined)
+		}
+	}
+}
+
 // chosenAt returns the date of the person's choice to be in a room. Receiving a request for a direct conversation is no choice,
 // so it is dated before any refusal on a linked device.
 func chosenAt(v *roomview.View, now time.Time) time.Time {

@@ -71,11 +71,10 @@ func (l *Linked) IsReturn(admit *ordering.Entry) bool {
 	return l.Has(admit.Origin.Device) && (admit.WallMS > choice.At || choice.Value == Chosen)
 }
 
-// WasIn reports whether the person was in a room, and this device was linked already, at a time in Unix milliseconds.
+// WasIn reports whether the person was in a room, on any of their devices, at a time in Unix milliseconds.
 func (l *Linked) WasIn(room ordering.RoomID, atMS int64) bool {
-	book := l.Book()
-	joined := book[ChoiceOf(ChoiceRoom, room)]
-	return joined.Value == Chosen && max(joined.At, book.LinkedAt(l.self)) < atMS
+	joined := l.Book()[ChoiceOf(ChoiceRoom, room)]
+	return joined.Value == Chosen && joined.At < atMS
 }
 
 // A person's devices synchronize settings through the book. Each device records local choices in it, sends it

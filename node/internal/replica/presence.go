@@ -380,13 +380,14 @@ func (r *Room) SkipSender(ctx context.Context, sender ordering.PersonKey) error 
 	return nil
 }
 
-// UnskipSender counts the unseen messages of a person as unread again, except for those from before this device joined a
+// UnskipSender counts the unseen messages of a person as unread again, except for those from before the local person joined a
 // group, and those that were read on another device.
 func (r *Room) UnskipSender(ctx context.Context, sender ordering.PersonKey) error {
 	return r.calls.do(ctx, func() error {
 		p := r.presence
 		isHistory := func(row *storage.Row) bool {
-			return row.TS <= p.admittedAt(r.device) && r.core.Graph().SeemsOlder(row.ID, row.WallMS, r.device)
+			predatesAdmission := row.TS <= p.admittedAt(r.device) && r.core.Graph().SeemsOlder(row.ID, row.WallMS, r.device)
+			return predatesAdmission && !r.People.Linked.WasIn(r.ID, row.WallMS)
 		}
 		if err := r.Host.Store.UnskipSender(ctx, r.ID, sender, isHistory); err != nil {
 			return err

@@ -315,6 +315,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Reinstated = g.Reinstated()
 	v.RemovedAgain = g.RemovedAgain()
 	v.AdmittedInVain = g.AdmittedInVain()
+	v.MemberSinceMS, _ = g.MemberSince(vs.Host.Device)
 	v.RemovalIDs = g.RemovalIDs()
 	v.Missed = vs.missedDevices(v)
 	vs.addMissedDepartures(v)
@@ -356,6 +357,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Reinstated = old.Reinstated
 	v.RemovedAgain = old.RemovedAgain
 	v.AdmittedInVain = old.AdmittedInVain
+	v.MemberSinceMS = old.MemberSinceMS
 	v.RemovalIDs = old.RemovalIDs
 	v.Missed = old.Missed
 	v.LostInvite = old.LostInvite

@@ -104,6 +104,8 @@ type View struct {
 	RemovalIDs []dag.RemovalID
 	// AdmittedInVain is the result of dag.Graph.AdmittedInVain.
 	AdmittedInVain map[ordering.DeviceKey]uint64
+	// MemberSinceMS is the result of dag.Graph.MemberSince for this device.
+	MemberSinceMS int64
 	// Uninvited has the members that came in through a device after that device's removal, and need a new invite. The
 	// value is the removed device.
 	Uninvited map[ordering.DeviceKey]ordering.DeviceKey
