@@ -29,6 +29,7 @@ func TestUsageErrorsPrintMessageAndHint(t *testing.T) {
 		{"rooms lst", `There is no command "rooms lst".`, "Did you mean: tertulia rooms list"},
 		{"send --help", `There is no command "send".`, "See: tertulia --help"},
 		{"rooms lst -h", `There is no command "rooms lst".`, "Did you mean: tertulia rooms list"},
+		{"picture red.png --data d", `There is no command "picture red.png".`, "See: tertulia picture --help"},
 		{"help nonsense", `There is no command "nonsense".`, "See: tertulia --help"},
 		{"--no-such-flag", "`tertulia` has no flag --no-such-flag.", "See: tertulia --help"},
 		{"chat --usrname Ana", "`tertulia chat` has no flag --usrname.", "Did you mean: --username"},

@@ -114,7 +114,8 @@ func nearest(name string, near []string) string {
 
 // flagMistake turns an error of pflag into one that people understand.
 func flagMistake(cmd *cobra.Command, err error) error {
-	if args := cmd.Flags().Args(); !cmd.HasParent() && len(args) > 0 {
+	onlyGroups := !cmd.HasParent() || cmd.HasSubCommands() && cmd.Use == cmd.Name()
+	if args := cmd.Flags().Args(); onlyGroups && len(args) > 0 {
 		return Unknown(cmd, args[0]) // the real mistake is the unknown command
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
