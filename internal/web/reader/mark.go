@@ -16,6 +16,8 @@ import (
 const (
 	shortMarkFields = 4   // room, position, ID and count; all that versions up to 0.4.0 read
 	maxMarkedIDs    = 256 // IDs of Mark.Beyond
+	// finalsSeparator precedes the IDs of Mark.Finals.
+	finalsSeparator = " | "
 )
 
 // Mark says how far a person has read.
@@ -27,6 +29,8 @@ type Mark struct {
 	// be inserted before it.
 	UpTo   string          // every message up to this final position is read; "" if only Position is known
 	Beyond chat.MessageSet // the other messages that are read
+	// Finals names the recent messages up to UpTo. They may still be tentative at the next node that serves the page.
+	Finals chat.MessageSet
 }
 
 // Text returns the string form of m. count makes it different after every update; see [Own.Mark].
@@ -35,20 +39,22 @@ func (m Mark) Text(count int) string {
 	if m.UpTo == "" || m.isPlain() {
 		return text
 	}
-	return text + " " + m.UpTo + " " + string(m.Beyond)
+	return text + " " + m.UpTo + " " + string(m.Beyond) + finalsSeparator + string(m.Finals)
 }
 
-// isPlain reports whether m covers exactly the messages up to its Position.
-func (m Mark) isPlain() bool { return m.UpTo == m.Position && m.Beyond == "" }
+// isPlain reports whether m says no more than that the messages up to its Position are read.
+func (m Mark) isPlain() bool { return m.UpTo == m.Position && m.Beyond == "" && m.Finals == "" }
 
 // ParseMark parses the string form from [Mark.Text]. The page stores that string, so it is untrusted.
 func ParseMark(text string) Mark {
+	text, finals, _ := strings.Cut(text, finalsSeparator)
 	f := strings.SplitN(text, " ", shortMarkFields+1+maxMarkedIDs)
 	f = append(f, "", "", "", "")
 	m := Mark{Room: f[0], Position: f[1], ID: f[2]}
 	switch upTo := f[shortMarkFields]; {
 	case isFinal(upTo):
 		m.UpTo, m.Beyond = upTo, chat.MessageSetOf(f[shortMarkFields+1:]...)
+		m.Finals = chat.MessageSetOf(strings.SplitN(finals, " ", maxMarkedIDs)...)
 	case isFinal(m.Position):
 		m.UpTo = m.Position
 	}
@@ -83,11 +89,12 @@ func (m Mark) after(recent *chat.Page, last int) Mark {
 	next := m
 	next.Position, next.ID = recent.Messages[last].Position, recent.Messages[last].ID
 	next.UpTo = max(m.UpTo, present.FinalPosition(0))
-	var beyond []string
+	var finals, beyond []string
 	for i := range recent.Messages {
 		switch x := &recent.Messages[i]; {
 		case i <= last && isFinal(x.Position):
 			next.UpTo = max(next.UpTo, x.Position)
+			finals = append(finals, x.ID)
 		case x.Position > next.UpTo && (i <= last || m.Beyond.Has(x.ID)):
 			beyond = append(beyond, x.ID)
 		}
@@ -99,7 +106,19 @@ func (m Mark) after(recent *chat.Page, last int) Mark {
 		}
 	}
 	next.Beyond = chat.MessageSetOf(beyond...)
+	next.Finals = chat.MessageSetOf(finals...)
 	return next
+}
+
+// tentativeAmong returns the messages of m.Finals that are still tentative in recent.
+func (m Mark) tentativeAmong(recent *chat.Page) chat.MessageSet {
+	var ids []string
+	for i := range recent.Messages {
+		if x := &recent.Messages[i]; !isFinal(x.Position) && m.Finals.Has(x.ID) {
+			ids = append(ids, x.ID)
+		}
+	}
+	return chat.MessageSetOf(ids...)
 }
 
 // errMoved means that the message to be marked as read has changed its position. The session retries after the next change.
@@ -204,6 +223,8 @@ func (p *Phone) locate(ctx context.Context, read Mark) (_ Mark, ok bool) {
 	}
 	switch {
 	case namesSet:
+		recent, _ := p.cache.recent(ctx) // empty after an error
+		read.Beyond = read.Beyond.Union(read.tentativeAmong(&recent))
 		return read, true
 	case isFinal(read.Position):
 		read.UpTo = read.Position

@@ -289,6 +289,20 @@ func TestMessageThatWasReadAtAnotherNodeStaysRead(t *testing.T) {
 	}
 }
 
+func TestFinalMessagesStayReadAtANodeWhereTheyAreTentative(t *testing.T) {
+	ahead, behind := newRoomNode(), newRoomNode()
+	unseen := behind.write("cid", 1)
+	for i, chain := range []string{"ana", "bob", "ana"} {
+		ahead.write(chain, i+2)
+		ahead.finalize(i + 1)
+		behind.write(chain, i+2)
+	}
+	p := behind.phone(t, markText(ahead.phone(t, "")))
+	if r := behind.room(t, p); r.Unread != 1 || r.FirstUnread != unseen {
+		t.Errorf("%d messages are unread from %s on, want only %s", r.Unread, r.FirstUnread, unseen)
+	}
+}
+
 func TestFailoverMarksOnlyTheMessagesOfItsGapAsRead(t *testing.T) {
 	for age, wantUnread := range map[time.Duration]int{time.Second: 0, time.Hour: 1} {
 		n, now := newRoomNode(), time.Now()
