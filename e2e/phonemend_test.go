@@ -221,7 +221,7 @@ func TestPhoneHoldsBackMessagesAtAMemberThatHasMissedARemoval(t *testing.T) {
 	p.do("lacks", isUnaware)
 }
 
-func TestQueuedVoteWaitsAtAMemberThatLacksThePoll(t *testing.T) {
+func TestQueuedVoteReplyAndChangesWaitAtAMemberThatLacksTheirMessages(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	second := h.village.laptop(2)
@@ -235,9 +235,17 @@ func TestQueuedVoteWaitsAtAMemberThatLacksThePoll(t *testing.T) {
 	second.kill()
 	h.ana.order(map[string]any{"poll": "Where do we sing?", "options": []string{"Hall", "Park"}})
 	p.sees(choice("radio", "Park"))
+	h.ana.writes("Who has the key?")
+	p.writes("The code is 4711")
+	h.ana.hearsFrom("Bia", "The code is 4711")
+	p.showsOnce("Who has the key?", "The code is 4711")
 	h.host.kill()
 	p.taps(choice("radio", "Park"))
 	p.sees(wording("Not sent yet"))
+	p.acts("Who has the key?", "Reply")
+	p.writes("I have it")
+	p.acts("The code is 4711", "Delete")
+	p.taps(button("Delete for everybody"))
 
 	second.up()
 	bruno := second.attach("Bruno")
@@ -245,6 +253,8 @@ func TestQueuedVoteWaitsAtAMemberThatLacksThePoll(t *testing.T) {
 	bruno.hearsFrom("Bia", "Anybody there?")
 	h.host.up()
 	eventually(t, "the vote is counted", func() bool { return strings.Contains(second.command("cards"), "1 vote") })
+	bruno.hearsFrom("Bia", "I have it")
+	eventually(t, "the deletion is stored", func() bool { return !strings.Contains(second.command("history", "--tentative"), "4711") })
 }
 
 func TestPhoneResendsAMessageThatWasReadOnlyAtItsLostHost(t *testing.T) {

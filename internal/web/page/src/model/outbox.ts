@@ -230,11 +230,12 @@ export function settle(): void {
 
 /**
  * Reports whether a draft must be sent on the current connection. An accepted file is never resent: each node encrypts it with
- * another key, so the two messages would not be recognized as one.
+ * another key, so the two messages would not be recognized as one. Nor is an accepted card: votes count only on one of its copies.
  */
 function due(item: Item): boolean {
   if (!line || state.lacksRemoval || item.sentOn === line) return false;
-  return !(item.file && item.taken) && !followsPostponed(item);
+  const staysAtFirstNode = item.taken && (item.file || item.draft.card);
+  return !staysAtFirstNode && !followsPostponed(item);
 }
 
 /** Reports whether an earlier draft about the same message is postponed. If it were sent second, the older change would win. */
