@@ -821,3 +821,24 @@ func TestRecoveryErrorSaysThatTheCreatorHasLeft(t *testing.T) {
 		}
 	})
 }
+
+func TestDeletedMessageHasTheSameAuthorOnAMemberThatReceivesItErased(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		switchOn(ana, bob)
+		sent := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Text: "oops", ClientID: "oops"}))(t)
+		must(ana.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindDeleted, ReplyTo: sent.ID}))(t)
+		ana.succeeds(ana.SetUsername(t.Context(), "Ana Maria"))
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		for _, r := range []*rig{bob, bob.letsIn("Cid")} {
+			r.workAlone(func() {
+				if got := r.onlyMessage("oops").Sender; got != "Ana Maria" {
+					t.Errorf("%s shows the author as %q", r.NodeID(), got)
+				}
+			})
+		}
+	})
+}

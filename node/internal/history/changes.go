@@ -99,6 +99,10 @@ func (h *History) applyChanges(ctx context.Context, r *replica.Room, m *chat.Mes
 	for i, reaction := range m.Reactions {
 		m.Reactions[i].Mine = slices.ContainsFunc(reaction.By, func(p chat.Person) bool { return local[p.ID] })
 	}
+	if current, known := v.Authors.NameOf(of.ID.Origin.Device, of.ClientKey); known && m.Deleted() {
+		m.Sender = current // a member that receives the message already erased knows no other name
+		m.Tag = v.NameOwners.TagOf(of.ClientKey, current)
+	}
 }
 
 // Earlier returns the previous versions of an edited message, or nil if it was deleted.
