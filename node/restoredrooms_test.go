@@ -1,10 +1,12 @@
 package node
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/ordering"
 )
 
 // restoredFrom stops a node, and starts it again from a directory that rig.backup has returned.
@@ -147,5 +149,31 @@ func TestARestoredDeviceLearnsThatItHasLeft(t *testing.T) {
 		eva.until("it has left", func() bool { return !eva.isInside(lobby) })
 		eva.join(ana.invite(chat.InviteOptions{}))
 		ana.untilShown(eva.say("back again").ID)
+	})
+}
+
+func TestARestoredVoterLearnsThatItHasLeftWhileItStillHasASeat(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan")
+		ana, dan := nodes[0], nodes[3]
+		time.Sleep(time.Minute)
+		switchOff(nodes[1], nodes[2])
+		backup := ana.backup()
+		ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		switchOff(ana, dan)
+		meetBriefly(dan, nodes[2])
+
+		switchOn(nodes[2])
+		ana = ana.restoredFrom(backup)
+		time.Sleep(meetingTime)
+		hasSeat := func(o ordering.Origin) bool { return o.Device == ana.device() }
+		if !slices.ContainsFunc(nodes[2].inner().View().Order.Voters, hasSeat) {
+			t.Fatal("Ana has no seat, so the test shows nothing")
+		}
+		if ana.isInside(lobby) {
+			t.Error("the restored device still shows the room")
+		}
 	})
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
@@ -75,57 +74,6 @@ func (r *Room) markLeft(reason string) {
 	r.meta.State = roomview.StateLeft
 	r.meta.Invite = ""
 	r.meta.Reason = reason
-}
-
-// learnDeparture marks the room as left if e is a Leave entry that this device wrote after its backup, and reports
-// whether it did. If a member shares the room, the device may have returned since, and fetches the missing entries.
-func (r *Room) learnDeparture(e *ordering.Entry) bool {
-	isOwnLeave := e.Kind == ordering.KindLeave && e.Room == r.ID && e.Origin.Device == r.Host.Device
-	if !isOwnLeave || r.meta.State != string(chat.Joined) {
-		return false
-	}
-	if len(r.peers) > 0 || r.core.Graph().HoldsRef(e.Ref()) {
-		return false
-	}
-	ended := r.joining.endedMembership(r.ctx)
-	wasAdmittedAgain := r.core.Graph().NewestAdmission(r.device).Hash != ended.admit
-	if e.Hash() == ended.leave && wasAdmittedAgain {
-		return false
-	}
-	r.followOldLeave(e)
-	return true
-}
-
-// checkFetchedLeave marks the room as left if a restored device has fetched a Leave entry of its old instance. While a
-// member shares the room, a later admission may still arrive.
-func (r *Room) checkFetchedLeave() {
-	leave, hasLeft := r.core.Graph().Departure(r.device)
-	if !hasLeft || leave.Origin == r.self || len(r.peers) > 0 {
-		return
-	}
-	if r.meta.State != string(chat.Joined) || r.keepsRoom() || r.isRemoved() {
-		return
-	}
-	if e, _, err := r.Host.Store.Entry(r.ctx, r.ID, leave.EntryID); err == nil { // the next flush tries again
-		r.followOldLeave(e)
-	}
-}
-
-// followOldLeave marks the room as left by an entry that this device wrote after its backup. If the person has joined
-// again since then, the reason makes this device ask a linked one for an invite.
-func (r *Room) followOldLeave(leave *ordering.Entry) {
-	reason := ""
-	choice := r.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, r.ID)]
-	if choice.Value == people.Chosen && choice.At > leave.WallMS {
-		reason = string(chat.WaitInvite)
-	}
-	r.markLeft(reason)
-	if err := r.saveMeta(); err != nil { // the device finds the entry again after the next start
-		r.Log.Warn("could not store that this device has left", "err", err)
-	}
-	r.Log.Info("this device left the room after its backup was made")
-	r.views.publish()
-	r.Siblings.MembersChanged()
 }
 
 // finishResign marks the room as left if the node stopped during Resign, after it had written the Leave entry.

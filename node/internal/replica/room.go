@@ -486,6 +486,7 @@ func (r *Room) flush() {
 	r.joining.PollAdmission(r.Host.Now())
 	r.joining.rejoinWithSpare()
 	r.resumeLeave()
+	r.checkShownLeave()
 	r.checkFetchedLeave()
 	r.checkFarewell()
 	r.views.publish()

@@ -168,7 +168,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			return
 		}
 		r.Log.Debug("received", "entry", loggedID(v.Run().Last().ID()))
-		if r.learnDeparture(v.Run().First()) {
+		if r.learnDeparture(from, v.Run().First()) {
 			return
 		}
 		r.strangers.noteAppointment(v)

@@ -47,6 +47,7 @@ type strangers struct {
 
 	readmitted   map[ordering.DeviceKey]uint64 // session in which each peer was sent the entry that admitted it again
 	shownRemoval map[ordering.DeviceKey]uint64 // session in which each peer pushed this device's removal
+	shownLeave   shownLeave                    // see oldleave.go
 
 	appointed   map[ordering.DeviceKey]voucher // administrators whose appointment was pushed, but is not in the graph
 	removerName string                         // the name that the author of state.removal gave in it, or ""

@@ -1,0 +1,90 @@
+package replica
+
+import (
+	"tertulia/chat"
+	"tertulia/node/internal/people"
+	"tertulia/ordering"
+)
+
+// A device that was restored from a backup may have left the room after that backup. This file follows such an old Leave
+// entry, which a member pushes or the device fetches (docs/protocol/members.md#introductions).
+
+// shownLeave is an old Leave entry of this device that members have pushed.
+type shownLeave struct {
+	entry *ordering.Entry
+	by    map[ordering.DeviceKey]uint64 // the session in which each member pushed it
+}
+
+// learnDeparture remembers e, which the peer from has pushed, if it is a Leave entry that this device wrote after its backup.
+// It reports whether the room is left as a result.
+func (r *Room) learnDeparture(from ordering.DeviceKey, e *ordering.Entry) bool {
+	isOwnLeave := e.Kind == ordering.KindLeave && e.Room == r.ID && e.Origin.Device == r.Host.Device
+	if !isOwnLeave || r.meta.State != string(chat.Joined) {
+		return false
+	}
+	ended := r.joining.endedMembership(r.ctx)
+	wasAdmittedAgain := r.core.Graph().NewestAdmission(r.device).Hash != ended.admit
+	if e.Hash() == ended.leave && wasAdmittedAgain {
+		return false
+	}
+	shown := &r.strangers.shownLeave
+	if shown.entry == nil {
+		*shown = shownLeave{entry: e, by: make(map[ordering.DeviceKey]uint64)}
+	}
+	shown.by[from] = r.Host.Connections.SessionOf(from)
+	return r.checkShownLeave()
+}
+
+// checkShownLeave marks the room as left once every member that shares the room has pushed the old Leave entry, and reports
+// whether it did. Those members share the room only because the old instance has a seat. Any other member may know that the
+// device has returned since, and serves the missing entries.
+func (r *Room) checkShownLeave() bool {
+	shown := r.strangers.shownLeave
+	if shown.entry == nil {
+		return false
+	}
+	if r.meta.State != string(chat.Joined) || r.core.Graph().HoldsRef(shown.entry.Ref()) {
+		r.strangers.shownLeave = shownLeave{}
+		return false
+	}
+	for d, session := range r.peers {
+		if shown.by[d] != session {
+			return false
+		}
+	}
+	r.strangers.shownLeave = shownLeave{}
+	r.followOldLeave(shown.entry)
+	return true
+}
+
+// checkFetchedLeave marks the room as left if a restored device has fetched a Leave entry of its old instance. While a
+// member shares the room, a later admission may still arrive.
+func (r *Room) checkFetchedLeave() {
+	leave, hasLeft := r.core.Graph().Departure(r.device)
+	if !hasLeft || leave.Origin == r.self || len(r.peers) > 0 {
+		return
+	}
+	if r.meta.State != string(chat.Joined) || r.keepsRoom() || r.isRemoved() {
+		return
+	}
+	if e, _, err := r.Host.Store.Entry(r.ctx, r.ID, leave.EntryID); err == nil { // the next flush tries again
+		r.followOldLeave(e)
+	}
+}
+
+// followOldLeave marks the room as left by an entry that this device wrote after its backup. If the person has joined
+// again since then, the reason makes this device ask a linked one for an invite.
+func (r *Room) followOldLeave(leave *ordering.Entry) {
+	reason := ""
+	choice := r.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, r.ID)]
+	if choice.Value == people.Chosen && choice.At > leave.WallMS {
+		reason = string(chat.WaitInvite)
+	}
+	r.markLeft(reason)
+	if err := r.saveMeta(); err != nil { // the device finds the entry again after the next start
+		r.Log.Warn("could not store that this device has left", "err", err)
+	}
+	r.Log.Info("this device left the room after its backup was made")
+	r.views.publish()
+	r.Siblings.MembersChanged()
+}
