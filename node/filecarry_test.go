@@ -489,3 +489,16 @@ func TestSenderLearnsThatANewcomerHasTheVideoAtTheirFirstMeeting(t *testing.T) {
 		}
 	})
 }
+
+func TestMemberStartsCarryingWhenAPhoneUserJoins(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := hosts(t, "Ana", "Ben")
+		ana, ben := nodes[0], nodes[1]
+		code := ana.openPhones()
+		ids := []string{ana.sendsVideo()}
+		ben.wantStored(ids, false)
+		ana.visit(passOf(code, 1, "Kim"))
+		time.Sleep(handOverTime)
+		ben.wantStored(ids, true)
+	})
+}

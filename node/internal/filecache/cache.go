@@ -127,7 +127,8 @@ func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 				c.fetchSmall(r, e.Entry.Origin.Device, e.Line.File)
 			}
 			c.Deliveries.came(r, e.Entry, e.Line.File)
-			if isLarge(e.Line.File) || e.Entry.Kind == ordering.LineDeleted {
+			hasNewRecipient := e.Entry.Kind == ordering.LineJoined
+			if isLarge(e.Line.File) || e.Entry.Kind == ordering.LineDeleted || hasNewRecipient {
 				c.ScheduleCarrying()
 			}
 		}
