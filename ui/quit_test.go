@@ -39,7 +39,7 @@ func (s *leavingStage) receive(members int) {
 func TestEveryWayToQuitAsksWhileAMessageIsUndelivered(t *testing.T) {
 	s := withUndelivered(t, false)
 	for name, quit := range map[string]func(){"closing": s.win.close, "the tray": s.win.tray.OnQuit, "the keys": s.win.quit} {
-		if quit(); s.closed || !s.Reads("Nobody has received your last message in “Garden” yet") {
+		if quit(); s.closed || !s.Reads("No other person’s computer has your last message in “Garden” yet") {
 			t.Fatalf("%s: closed %t, and the window says %q", name, s.closed, s.Words())
 		}
 		if s.win.win.Canvas().Focused() != s.Button(phrase.StayOpen) {
