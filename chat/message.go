@@ -113,9 +113,9 @@ type Message struct {
 	// Result is set if the message announces the result of the card ReplyTo. Both Result and Text come from
 	// this node's own count.
 	Result     *Card
-	Edited     bool   // the author edited it; Info.Earlier has the old versions
-	Edits      int    // how many of the author's edits this node has
-	DeletedBy  Person // who deleted it for everybody; zero if not deleted
+	Edited     bool      // the author edited it; Info.Earlier has the old versions
+	EditedAt   time.Time // the latest time at which the author wrote an edit that this node has; zero unless Edited
+	DeletedBy  Person    // who deleted it for everybody; zero if not deleted
 	Reactions  []Reaction
 	Pinned     bool
 	PinnedBy   Person // who pinned it last; zero unless Pinned

@@ -1,6 +1,10 @@
 package chat
 
-import "tertulia/chat/emoji"
+import (
+	"time"
+
+	"tertulia/chat/emoji"
+)
 
 // Take applies the change c (an edit, deletion, pin or reaction) to m. Changes must be applied in room order
 // or in the order of their arrival.
@@ -13,7 +17,9 @@ func (m *Message) Take(c *Message) {
 	case c.Kind == KindEdited:
 		m.Text = c.Text
 		m.Edited = true
-		m.Edits++
+		if c.Time.After(m.EditedAt) {
+			m.EditedAt = c.Time
+		}
 	case c.Kind == KindDeleted:
 		m.empty()
 		m.DeletedBy = by
@@ -42,7 +48,7 @@ func (m *Message) empty() {
 	m.File = nil
 	m.Forwarded = ""
 	m.Edited = false
-	m.Edits = 0
+	m.EditedAt = time.Time{}
 	m.Reactions = nil
 	m.LinkPreview = nil
 	m.Replies = 0

@@ -484,3 +484,20 @@ func TestChangesTakeEffectWithoutMajority(t *testing.T) {
 		check(bob.again())
 	})
 }
+
+func TestEditedAtIsTheTimeOfTheNewestEdit(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana")[0]
+		sent := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Text: "at 1", ClientID: "taxi"}))(t)
+		var last time.Time
+		for _, text := range []string{"at 2", "at 3"} {
+			time.Sleep(time.Minute)
+			last = time.Now()
+			must(ana.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: sent.ID, Text: text}))(t)
+		}
+		if got := ana.onlyMessage("taxi").EditedAt; got.Sub(last).Abs() > time.Second {
+			t.Errorf("edited at %v, want %v", got, last)
+		}
+	})
+}

@@ -232,8 +232,8 @@ type Message struct {
 	Tag string `protobuf:"bytes,28,opt,name=tag,proto3" json:"tag,omitempty"`
 	// The author has edited the message. Info returns the earlier versions.
 	Edited bool `protobuf:"varint,29,opt,name=edited,proto3" json:"edited,omitempty"`
-	// How many of the author's edits this node has.
-	Edits int64 `protobuf:"varint,52,opt,name=edits,proto3" json:"edits,omitempty"`
+	// The latest time at which the author wrote an edit that this node has; 0 unless `edited`.
+	EditedUnixMs int64 `protobuf:"varint,52,opt,name=edited_unix_ms,json=editedUnixMs,proto3" json:"edited_unix_ms,omitempty"`
 	// No other member or mailbox has the newest edit, or the deletion. Set only for the caller's own messages.
 	EditUndelivered bool `protobuf:"varint,51,opt,name=edit_undelivered,json=editUndelivered,proto3" json:"edit_undelivered,omitempty"`
 	// Who deleted the message for everybody; absent unless it was deleted.
@@ -513,9 +513,9 @@ func (x *Message) GetEdited() bool {
 	return false
 }
 
-func (x *Message) GetEdits() int64 {
+func (x *Message) GetEditedUnixMs() int64 {
 	if x != nil {
-		return x.Edits
+		return x.EditedUnixMs
 	}
 	return 0
 }
@@ -16347,7 +16347,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xe7\v\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\xf7\v\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -16383,8 +16383,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bverified\x18\x1a \x01(\bR\bverified\x12\x1a\n" +
 	"\bnamesake\x18\x1b \x01(\tR\bnamesake\x12\x10\n" +
 	"\x03tag\x18\x1c \x01(\tR\x03tag\x12\x16\n" +
-	"\x06edited\x18\x1d \x01(\bR\x06edited\x12\x14\n" +
-	"\x05edits\x184 \x01(\x03R\x05edits\x12)\n" +
+	"\x06edited\x18\x1d \x01(\bR\x06edited\x12$\n" +
+	"\x0eedited_unix_ms\x184 \x01(\x03R\feditedUnixMs\x12)\n" +
 	"\x10edit_undelivered\x183 \x01(\bR\x0feditUndelivered\x122\n" +
 	"\n" +
 	"deleted_by\x18\x1e \x01(\v2\x13.tertulia.v1.PersonR\tdeletedBy\x123\n" +

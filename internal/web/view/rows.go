@@ -45,8 +45,8 @@ type Row struct {
 	Tag     string `json:"tag,omitempty"`
 	Face    *Face  `json:"face,omitempty"`
 	Clock   string `json:"clock,omitempty"`
-	// How many edits of the message the node has.
-	Edits int `json:"edits,omitempty"`
+	// When the newest edit that the node has was written, in Unix milliseconds.
+	EditedAt int64 `json:"editedAt,omitempty"`
 	// The tooltip: the full timestamp, and who has read the message.
 	Tip  string `json:"tip,omitempty"`
 	Mine bool   `json:"mine,omitempty"`
@@ -214,7 +214,9 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *rowview.Row, limit int) *Row {
 	row.Note = r.Note
 	row.Blocked = r.Blocked
 	row.Deleted = m.Deleted()
-	row.Edits = m.Edits
+	if m.Edited {
+		row.EditedAt = m.EditedAt.UnixMilli()
+	}
 	row.Name, row.Tag = r.Name, r.Tag
 	row.Clock = r.Footer
 	row.Forwarded = r.Forwarded

@@ -91,6 +91,7 @@ func (h *History) applyChanges(ctx context.Context, r *replica.Room, m *chat.Mes
 		m.Take(&chat.Message{
 			Kind:     entrytext.KindOf(c.Kind, c.Deed),
 			Text:     c.Line.Text,
+			Time:     entrytext.WrittenAt(c.WallMS),
 			Sender:   by.Name,
 			SenderID: by.ID,
 			Tag:      by.Tag,

@@ -143,8 +143,8 @@ export interface Row {
   tag?: string;
   face?: Face;
   clock?: string;
-  /** How many edits of the message the node has. */
-  edits?: number;
+  /** When the newest edit that the node has was written, in Unix milliseconds. */
+  editedAt?: number;
   /** The tooltip: the full timestamp, and who has read the message. */
   tip?: string;
   mine?: boolean;

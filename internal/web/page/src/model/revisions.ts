@@ -11,7 +11,7 @@ const identityOf = (row: Row | Tile): string => row.clientId ?? row.key;
 
 /** Remembers the revised messages among the rows, before the page switches to another server. */
 export function rememberRevisions(rows: Row[]): void {
-  for (const row of rows) if (row.deleted || row.edits) revised.set(identityOf(row), row);
+  for (const row of rows) if (row.deleted || row.editedAt) revised.set(identityOf(row), row);
 }
 
 export const forgetRevisions = (): void => revised.clear();
@@ -36,7 +36,7 @@ function lacksRevision(row: Row, known: Row): boolean {
   if (row.deleted) return false;
   if (known.deleted) return true;
   const isErased = !row.text && !row.file && !row.album; // an erased message has no edits either
-  return !isErased && (row.edits ?? 0) < (known.edits ?? 0);
+  return !isErased && (row.editedAt ?? 0) < (known.editedAt ?? 0);
 }
 
 function asDeleted({ key, kind, name, tag, face, clock, mine, clientId, first, last, tail }: Row, { note }: Row): Row {
@@ -44,6 +44,6 @@ function asDeleted({ key, kind, name, tag, face, clock, mine, clientId, first, l
 }
 
 /** Omits `more`, because the current server would expand a long message to its older text. */
-function asEdited(row: Row, { text, body, summary, link, clock, edits }: Row): Row {
-  return { ...row, text, body, summary, link, clock, edits, more: undefined };
+function asEdited(row: Row, { text, body, summary, link, clock, editedAt }: Row): Row {
+  return { ...row, text, body, summary, link, clock, editedAt, more: undefined };
 }
