@@ -115,7 +115,7 @@ func TestPhoneFindsAMemberThatReturnsAfterItsHostHasGone(t *testing.T) {
 	bruno := second.attach("Bruno")
 	p.writes("Is anybody there?")
 	bruno.hearsFrom("Bia", "Is anybody there?")
-	isBehind := saying("status", "The computer of Bruno does not have the newest messages yet.")
+	isBehind := saying("status", "The computer of Bruno does not have all recent messages yet.")
 	p.sees(isBehind)
 	h.host.up()
 	p.showsOnce("Only Ana has this")

@@ -15,6 +15,7 @@ import { reason, state, toast, update } from "./state";
 
 const maxWaiting = 200;
 const maxTaken = 100;
+/** How long an accepted text or deletion is resent to other nodes. Resending another change could undo a later one. */
 const keepTextMs = 24 * 3600_000;
 const keepChangeMs = 30_000;
 /** How long an accepted draft is shown as a placeholder if its row does not arrive. */
@@ -223,7 +224,8 @@ export function settle(): void {
     const shows = ({ clientId }: { clientId?: string }) => clientId === item.draft.clientId;
     const row = state.rows.find((row) => shows(row) || row.album?.tiles.some(shows));
     item.hasRow ||= !!row;
-    const old = item.taken && Date.now() - item.taken > (item.draft.kind === "text" ? keepTextMs : keepChangeMs);
+    const keepMs = item.draft.kind === "text" || item.draft.kind === "deleted" ? keepTextMs : keepChangeMs;
+    const old = item.taken && Date.now() - item.taken > keepMs;
     if (old || spare.includes(item) || (row && isSafe(row))) drop(item);
   }
 }

@@ -60,8 +60,8 @@ export interface State {
   at?: string;
   /** The list is jumping to the newest message, which is not loaded yet. */
   seeksEnd?: boolean;
-  /** Identifies the newest messages that the page has shown, and that the server to which it has switched lacks. */
-  lacked: string[];
+  /** The recent messages that the page has shown, and that the server to which it has switched lacks. */
+  lacked: Row[];
   /** The server has missed a removal that an earlier server knew. */
   lacksRemoval?: boolean;
   /** With `Door.mine` on a narrow screen: show the conversation list instead of the open conversation. */

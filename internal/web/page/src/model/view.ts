@@ -16,9 +16,11 @@ import { reason, state, toast, update } from "./state";
 const maxNews = 5;
 const newsMs = 4000;
 const retryMs = 1000;
+/** How many of the newest messages are looked for after a switch of servers. */
+const maxExpected = 20;
 let newsTimer = 0;
-/** Identifies the newest messages that the previous servers have shown, until the next server has sent its rows. */
-let expected: string[] | undefined;
+/** The newest messages that the previous servers have shown, until the next server has sent its rows. */
+let expected: Row[] | undefined;
 
 export function setHead(head: Head): void {
   if (head.room !== state.head.room) {
@@ -56,24 +58,29 @@ export function expectOtherServer(): void {
   rememberRevisions(state.rows);
   const { newer, timer } = state.head; // a message with a timer may have disappeared
   if (newer || timer) return;
-  // The user's own message may be resent, and then says nothing about the messages before it.
-  const newest = [messageIds(state.rows).pop(), messageIds(state.rows.filter((row) => !row.mine)).pop()];
-  expected ??= [...new Set([...state.lacked, ...newest.flatMap((id) => id ?? [])])];
+  const lasting = state.rows.filter((row) => isMessage(row) && !row.until);
+  expected ??= [...lasting.slice(-maxExpected), ...state.lacked];
 }
 
-/** Identifies the messages among rows. A resent message has another key, but the same client ID. */
-const messageIds = (rows: Row[]) => rows.flatMap((row) => (row.kind === "message" ? (row.clientId ?? row.key) : []));
+const isMessage = (row: Row) => row.kind === "message";
+
+/** Reports whether two servers' rows show one message. A resent message has another key at each. */
+function isSameMessage(a: Row, b: Row): boolean {
+  if (a.clientId && b.clientId) return a.clientId === b.clientId;
+  return a.key === b.key || (!!a.text && a.text === b.text && a.name === b.name);
+}
 
 /** Updates `state.lacked` after the rows have changed. */
 function checkLacked(before: Row[], rows: Row[]) {
-  const ids = messageIds(rows);
-  const isLacked = (id: string) => !ids.includes(id);
+  const isLacked = (shown: Row) => !rows.some((row) => isSameMessage(row, shown));
   if (expected) {
     if (rows.length === 0) return; // the room is still loading
-    update({ lacked: state.head.newer ? [] : expected.filter(isLacked) });
+    const firstLoaded = expected.findIndex((row) => !isLacked(row));
+    const comparable = state.head.older ? expected.slice(Math.max(firstLoaded, 0)) : expected;
+    update({ lacked: state.head.newer ? [] : comparable.filter(isLacked) });
     expected = undefined;
   } else if (state.lacked.length > 0) {
-    const earlier = messageIds(before);
+    const earlier = before.filter(isMessage);
     const mayBeAbove = earlier.length > 0 && earlier.every(isLacked);
     update({ lacked: mayBeAbove ? [] : state.lacked.filter(isLacked) });
   }
