@@ -84,7 +84,7 @@ func (r *Room) followOldLeave(leave *ordering.Entry) {
 	if err := r.saveMeta(); err != nil { // the device finds the entry again after the next start
 		r.Log.Warn("could not store that this device has left", "err", err)
 	}
-	r.Log.Info("this device left the room after its backup was made")
+	r.Log.Warn("this device left the room after its backup was made; messages written since the restore need a new invite to be delivered")
 	r.views.publish()
 	r.Siblings.MembersChanged()
 }
