@@ -126,6 +126,9 @@ func (ds *Devices) NoteAdmission(from ordering.DeviceKey, run ordering.Run) {
 func (ds *Devices) followAdmission(ctx context.Context, member ordering.DeviceKey, admit *ordering.Entry) error {
 	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
 		key := people.ChoiceOf(people.ChoiceRoom, admit.Room)
+		if b[key].Value == people.Chosen && b.NameOf(member) != "" {
+			return // that device sends its book too, whose date says since when messages can be unread
+		}
 		b.Merge([]wire.Fact{{Key: key, Value: people.Chosen, At: admit.WallMS}}, now)
 	})
 	if err != nil {
