@@ -122,6 +122,37 @@ func TestPhoneFindsAMemberThatReturnsAfterItsHostHasGone(t *testing.T) {
 	p.do("lacks", isBehind)
 }
 
+func TestDisappearingMessageThatWasWrittenBeforeARenameWaitsWithANotice(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	h.host.command("rooms", "disappear", "lobby", "1d")
+	bruno := second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	p := h.joins(h.address, "Bia")
+	p.mayAsk(other)
+	p.writes("Hello")
+	bruno.hearsFrom("Bia", "Hello")
+	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	second.kill()
+	p.writes("Only Ana has this")
+	h.ana.hearsFrom("Bia", "Only Ana has this")
+	p.taps(button("Menu"), button("Change your name"))
+	p.do("fill", nameField, "Beatriz")
+	p.taps(button("Save"))
+	p.sees(wording("You are now called Beatriz"))
+	h.host.kill()
+
+	second.up()
+	isBehind := saying("status", "The computer of Bruno does not have all recent messages yet.")
+	p.sees(isBehind)
+	h.host.up()
+	p.showsOnce("Hello", "Only Ana has this")
+	p.do("lacks", isBehind)
+}
+
 func TestEditsAndDeletionsStayOnThePageAtAMemberThatHasMissedThem(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

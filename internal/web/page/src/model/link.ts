@@ -13,7 +13,7 @@ import { eraseTexts } from "./compose";
 import { expireOffline } from "./expiry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
-import { allTaken, dropAll, flush, loadOutbox, sending, unsent } from "./outbox";
+import { allTaken, dropAll, dropTaken, flush, loadOutbox, sending, unsent } from "./outbox";
 import { noteRemovals } from "./removals";
 import { hasRestored } from "./revisions";
 import { common, saved, savedInTab } from "./saved";
@@ -440,7 +440,9 @@ function movedTo(page: string): boolean {
 }
 
 function keepName(name = wanted) {
-  if (name) saved.set("name", name);
+  if (!name) return;
+  if (name !== saved.get("name")) dropTaken();
+  saved.set("name", name);
 }
 
 function enter(channel: Channel, entered: Entered, host: string) {

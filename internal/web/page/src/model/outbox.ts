@@ -202,6 +202,11 @@ export function dropAll(): void {
   items.forEach(drop);
 }
 
+/** Forgets the accepted drafts when the user's name changes. A message contains the name, so a resent one would appear twice. */
+export function dropTaken(): void {
+  items.filter((item) => item.taken).forEach(drop);
+}
+
 /** Reports whether every draft has been accepted by a node and none is being resent. */
 export const allTaken = () => !sending() && items.every((item) => item.taken);
 

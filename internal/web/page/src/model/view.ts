@@ -56,10 +56,15 @@ export function applyView(view: View): void {
 /** Notes that the next rows come from another server, which may not have met the previous one recently. */
 export function expectOtherServer(): void {
   rememberRevisions(state.rows);
-  const { newer, timer } = state.head; // a message with a timer may have disappeared
-  if (newer || timer) return;
-  const lasting = state.rows.filter((row) => isMessage(row) && !row.until);
+  if (state.head.newer) return;
+  const lasting = state.rows.filter((row) => isMessage(row) && !mayBeErasedElsewhere(row));
   expected ??= [...lasting.slice(-maxExpected), ...state.lacked];
+}
+
+/** Reports whether another server may have had a row's message, and erased it by its timer. */
+function mayBeErasedElsewhere(row: Row): boolean {
+  const isOnlyAtServer = row.stand === 1;
+  return !!(state.head.timer || row.until) && !isOnlyAtServer;
 }
 
 const isMessage = (row: Row) => row.kind === "message";
