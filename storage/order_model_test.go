@@ -28,6 +28,7 @@ type modelEntry struct {
 	read     bool         // of one in the final list
 	quiet    bool         // read from the beginning
 	changes  *ordering.EntryID
+	stranded bool   // it changes a line that was hidden while no copy of it was shown
 	tail     []byte // its place in the tail
 }
 
@@ -87,6 +88,33 @@ func (m *model) read() []*modelEntry {
 // changed reports whether a line that can be read changes e.
 func (m *model) changed(e *modelEntry) bool {
 	return slices.ContainsFunc(m.visible(), func(o *modelEntry) bool { return o.changes != nil && o.readable && *o.changes == e.id })
+}
+
+// redirect points each change of a hidden line at the shown copy of that line.
+func (m *model) redirect() {
+	for _, e := range m.entries {
+		if e.changes == nil || !e.readable || !m.shown(e) {
+			continue
+		}
+		target := m.entries[slices.IndexFunc(m.entries, func(o *modelEntry) bool { return o.id == *e.changes })]
+		if m.shown(target) || e.stranded {
+			continue
+		}
+		copies := slices.DeleteFunc(m.visible(), func(o *modelEntry) bool { return !slices.Contains(m.twins(target), o) })
+		e.stranded = len(copies) == 0
+		if !e.stranded {
+			e.changes = &copies[len(copies)-1].id
+		}
+	}
+}
+
+// mayBeChanged reports whether a stranded change names e or a copy of e. That change follows to the shown copy only if another
+// line names its target later.
+func (m *model) mayBeChanged(e *modelEntry) bool {
+	return slices.ContainsFunc(m.entries, func(o *modelEntry) bool {
+		isTarget := func(line *modelEntry) bool { return line.id == *o.changes }
+		return o.stranded && (isTarget(e) || slices.ContainsFunc(m.twins(e), isTarget))
+	})
 }
 
 func (m *model) unread() (n uint64) {
@@ -329,6 +357,7 @@ func (p *play) next() *Write {
 
 func (p *play) step() {
 	w := p.next()
+	p.m.redirect()
 	before := p.lines()
 	p.s.write(w)
 	if now := linesBefore(p.lines(), w.From()); !slices.EqualFunc(now, linesBefore(before, w.From()), func(a, b Row) bool { return reflect.DeepEqual(a, b) }) {
@@ -364,7 +393,8 @@ func (p *play) check(what string) {
 			text = ""
 		}
 		f := linear.Final{ID: e.id, Hash: e.hash, Index: e.final.Index, Fate: e.final.Fate, OrderHash: e.final.OrderHash, Source: e.final.Source}
-		if row.Line.Text != text || row.Final != f || !bytes.Equal(row.Place(), e.place()) || row.Hidden || row.Changed != p.m.changed(e) {
+		isChangeWrong := row.Changed != p.m.changed(e) && !p.m.mayBeChanged(e)
+		if row.Line.Text != text || row.Final != f || !bytes.Equal(row.Place(), e.place()) || row.Hidden || isChangeWrong {
 			p.t.Fatalf("%s: line %d is %+v\nwant %+v", what, i, row, e)
 		}
 	}
