@@ -238,13 +238,14 @@ func namesakeRow(lang locale.Language, m *chat.Message, onPhone bool) Row {
 // UnreadKey is the key of the row above the first unread message.
 const UnreadKey = "unread"
 
-// merges returns the room's merges, by the message above which each is shown. Of several above one message, the last counts.
+// merges returns the room's newest merge, by the message above which it is shown. Being apart is normal, so earlier merges
+// are not shown.
 func (l MessageRange) merges() map[string]*chat.Merge {
-	out := make(map[string]*chat.Merge, len(l.Room.Merges))
-	for _, m := range l.Room.Merges {
-		out[m.Before] = &m
+	if len(l.Room.Merges) == 0 {
+		return nil
 	}
-	return out
+	newest := &l.Room.Merges[len(l.Room.Merges)-1]
+	return map[string]*chat.Merge{newest.Before: newest}
 }
 
 // receipts fills in the delivery status and readers of r, if m is the user's own message.

@@ -104,15 +104,14 @@ func TestAnOwnMessageSaysWhoHasItAndWhoReadIt(t *testing.T) {
 	}
 }
 
-func TestMergeRowPrecedesMergedMessages(t *testing.T) {
+func TestOnlyTheNewestMergeRowPrecedesItsMessages(t *testing.T) {
 	ms := fakenode.Messages(4)
 	ms[1].SenderID, ms[1].Sender = ms[0].SenderID, ms[0].Sender
 	at := ms[1].Time
 	room := chat.Room{Merges: []chat.Merge{
 		{From: at.Add(-19 * time.Minute), To: at.Add(-2 * time.Minute), Before: "m/1", Count: 20},
-		{From: at.Add(-5 * time.Minute), To: at.Add(-2 * time.Minute), Before: "m/1", Count: 3},
 		{From: at.AddDate(0, 0, -1), To: at, Before: "m/3", Count: 1},
-		{Before: "not held", Count: 9},
+		{From: at.Add(-5 * time.Minute), To: at.Add(-2 * time.Minute), Before: "m/1", Count: 3},
 	}}
 	var got []string
 	for _, r := range (MessageRange{Messages: ms, Unread: "m/1", Room: room, Now: at}).Rows() {
@@ -123,8 +122,7 @@ func TestMergeRowPrecedesMergedMessages(t *testing.T) {
 		got = append(got, r.Key)
 	}
 	want := []string{
-		"day/m/0", "m/0", "Members were apart; messages were added below (09:01)", UnreadKey, "m/1", "m/2",
-		"Members were apart; messages were added below (09:03)", "m/3",
+		"day/m/0", "m/0", "Members were apart; messages were added below (09:01)", UnreadKey, "m/1", "m/2", "m/3",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("rows:\n got %q\nwant %q", got, want)
