@@ -44,6 +44,34 @@ func TestRecoveryKeepsAMessageThatOnlyItsReaderCarries(t *testing.T) {
 	})
 }
 
+func TestReadReceiptsReturnAfterARecoveryWithoutReadingAgain(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		switchOn(bob, cid)
+		cid.host.Net.Meet(bob.Addrs())
+		id := bob.tell("Faro?")
+		cid.untilFinal(id)
+		cid.readAll()
+		bob.untilReadBy(id, "Cid")
+		switchOff(bob, cid)
+		ana.workAlone(func() {
+			ana.tell("Porto")
+			time.Sleep(time.Minute)
+			ana.succeeds(ana.RecoverRoom(t.Context(), lobby))
+			time.Sleep(time.Minute)
+		})
+		meetBriefly(ana, bob)
+		meetBriefly(ana, cid)
+
+		switchOn(ana, bob)
+		bob.untilReadBy(id, "Cid")
+		switchOn(cid)
+		cid.wantUnread(1)
+	})
+}
+
 func TestRecoveryContinuesAfterASnapshotFromAMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

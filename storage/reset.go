@@ -87,15 +87,16 @@ func (t *writer) reconcileWithAsides(id ordering.RoomID, room, first, last int64
 }
 
 // restoreReadFlags marks the entries in rows first to last as read if they were read in a set-aside copy of the
-// room.
+// room. Those that the user has seen there go into the read receipts again.
 func (t *writer) restoreReadFlags(id ordering.RoomID, room, first, last int64) {
+	const update = `UPDATE entries SET was_read = ?5 WHERE room = ?1 AND num BETWEEN ?2 AND ?3 AND EXISTS (
+		SELECT 1 FROM entries old JOIN rooms r ON r.num = old.room
+			WHERE old.room = ?4 AND old.origin = entries.origin AND old.seq = entries.seq AND `
+	const wasRead = `(old.was_read = ?5 OR old.place <= iif(old.place < x'01', r.read_final, r.read_tail)))`
+	const wasSeen = `(old.was_read = ?5 OR old.place <= iif(old.place < x'01', min(r.read_final, r.seen_final), r.read_tail)))`
 	for _, aside := range t.asidesOf(id, room) {
-		t.Exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND num BETWEEN ? AND ? AND EXISTS (
-			SELECT 1 FROM entries old JOIN rooms r ON r.num = old.room
-				WHERE old.room = ? AND old.origin = entries.origin AND old.seq = entries.seq
-				AND (old.was_read IN (?, ?)
-					OR old.place <= CASE WHEN old.place < x'01' THEN r.read_final ELSE r.read_tail END))`,
-			room, first, last, aside, flagIgnored, flagSeen)
+		t.Exec(update+wasRead, room, first, last, aside, flagIgnored)
+		t.Exec(update+wasSeen, room, first, last, aside, flagSeen)
 	}
 }
 
