@@ -33,6 +33,8 @@ type Row struct {
 	Sum string `json:"sum,omitempty"`
 	// When the message, or the one that it quotes, can disappear, by the node's clock. Such a row is never stored.
 	Until int64 `json:"until,omitempty"`
+	// For a disappearing message, the time before which no node erases it, by the author's clock.
+	KeptUntil int64 `json:"keptUntil,omitempty"`
 	// The formatted text of a message.
 	Body []Passage `json:"body,omitempty"`
 	// Set if the text is truncated: the label of the button that makes the "whole" call.
@@ -226,6 +228,9 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *rowview.Row, limit int) *Row {
 	row.Stand = int(r.Delivery)
 	row.Pinned = m.Pinned
 	row.Until = rowExpiry(s, r, sc.Now())
+	if m.WillDisappear() {
+		row.KeptUntil = m.Time.Add(m.Timer).UnixMilli()
+	}
 	row.Tip, row.Replies = rowview.TipOf(sc.Lang, r), r.Replies
 	who := FaceOf(s, r.Who, r.Name)
 	row.Face = &who

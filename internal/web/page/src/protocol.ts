@@ -131,6 +131,8 @@ export interface Row {
   sum?: string;
   /** When the message, or the one that it quotes, can disappear, by the node's clock. Such a row is never stored. */
   until?: number;
+  /** For a disappearing message, the time before which no node erases it, by the author's clock. */
+  keptUntil?: number;
   /** The formatted text of a message. */
   body?: Passage[];
   /** Set if the text is truncated: the label of the button that makes the "whole" call. */

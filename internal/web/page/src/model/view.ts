@@ -57,15 +57,11 @@ export function applyView(view: View): void {
 export function expectOtherServer(): void {
   rememberRevisions(state.rows);
   if (state.head.newer) return;
-  const lasting = state.rows.filter((row) => isMessage(row) && !mayBeErasedElsewhere(row));
-  expected ??= [...lasting.slice(-maxExpected), ...state.lacked];
+  expected ??= [...state.rows.filter(isMessage).slice(-maxExpected), ...state.lacked];
 }
 
 /** Reports whether another server may have had a row's message, and erased it by its timer. */
-function mayBeErasedElsewhere(row: Row): boolean {
-  const isOnlyAtServer = row.stand === 1;
-  return !!(state.head.timer || row.until) && !isOnlyAtServer;
-}
+const mayBeErasedElsewhere = (row: Row) => (row.keptUntil ?? Infinity) < Date.now() + state.skew;
 
 const isMessage = (row: Row) => row.kind === "message";
 
@@ -77,16 +73,17 @@ function isSameMessage(a: Row, b: Row): boolean {
 
 /** Updates `state.lacked` after the rows have changed. */
 function checkLacked(before: Row[], rows: Row[]) {
-  const isLacked = (shown: Row) => !rows.some((row) => isSameMessage(row, shown));
+  const isMissing = (shown: Row) => !rows.some((row) => isSameMessage(row, shown));
+  const isLacked = (shown: Row) => isMissing(shown) && !mayBeErasedElsewhere(shown);
   if (expected) {
     if (rows.length === 0) return; // the room is still loading
-    const firstLoaded = expected.findIndex((row) => !isLacked(row));
+    const firstLoaded = expected.findIndex((row) => !isMissing(row));
     const comparable = state.head.older ? expected.slice(Math.max(firstLoaded, 0)) : expected;
     update({ lacked: state.head.newer ? [] : comparable.filter(isLacked) });
     expected = undefined;
   } else if (state.lacked.length > 0) {
     const earlier = before.filter(isMessage);
-    const mayBeAbove = earlier.length > 0 && earlier.every(isLacked);
+    const mayBeAbove = earlier.length > 0 && earlier.every(isMissing);
     update({ lacked: mayBeAbove ? [] : state.lacked.filter(isLacked) });
   }
 }
