@@ -88,6 +88,43 @@ func TestNewcomerApprovedByADemotedAdminIsToldAndCanReturn(t *testing.T) {
 	}
 }
 
+func TestMemberWhoReturnedThroughADemotedAdminWaitsForApprovalAgain(t *testing.T) {
+	t.Parallel()
+	for _, deletes := range []bool{false, true} {
+		inVirtualTime(t, func(t *testing.T) {
+			ana, bob := strict(t)
+			ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Bob"))
+			carla, room := knocks(t, "n3", ana.invite(chat.InviteOptions{}))
+			ana.untilNewcomers(1)
+			ana.acceptsCarla()
+			carla.untilState(lobby, chat.Joined)
+			carla.succeeds(carla.LeaveRoom(t.Context(), room))
+			time.Sleep(meetingTime)
+			if deletes {
+				carla.succeeds(carla.DeleteRoom(t.Context(), room, false))
+			}
+			ana.stop()
+			must(carla.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t)
+			time.Sleep(meetingTime)
+			if len(bob.state(lobby).Newcomers) > 0 {
+				bob.acceptsCarla()
+			}
+			carla.untilState(lobby, chat.Joined)
+			sent := carla.say("I am back")
+			switchOff(carla, bob)
+			ana.workAlone(func() { ana.succeeds(ana.DemoteMember(t.Context(), lobby, "Bob")) })
+
+			switchOn(carla, ana)
+			time.Sleep(meetingTime)
+			carla.wantState(chat.Joined, chat.WaitApproval)
+			ana.acceptsCarla()
+			ana.untilShown(sent.ID)
+			time.Sleep(meetingTime)
+			ana.untilShown(carla.say("again").ID)
+		})
+	}
+}
+
 // wantVoidJoins checks how many "joined" lines each node marks as having no effect.
 func wantVoidJoins(want int, nodes ...*rig) {
 	for _, r := range nodes {

@@ -130,7 +130,8 @@ func awaitsLinkedDevice(r *chat.Room) bool {
 
 // MayWrite reports whether the person can write in a room.
 func MayWrite(r *chat.Room) bool {
-	return r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved && !DirectClosed(r)
+	isMember := r.Waiting.Reason != chat.WaitRemoved && !AwaitsApproval(r)
+	return r.State == chat.Joined && isMember && !DirectClosed(r)
 }
 
 // closedTexts maps each reason why the user cannot write to its phrase.
@@ -308,7 +309,7 @@ func QuotedNames(who []chat.Newcomer) []string {
 
 // AwaitsApproval reports whether the user is waiting for an admin to admit them to the room.
 func AwaitsApproval(r *chat.Room) bool {
-	return r.State == chat.Joining && r.Waiting.Reason == chat.WaitApproval
+	return r.State != chat.Failed && r.Waiting.Reason == chat.WaitApproval
 }
 
 // MayPin reports whether the person can pin messages in a room.

@@ -67,7 +67,12 @@ func (r *Room) checkFetchedLeave() {
 	if r.meta.State != string(chat.Joined) || r.keepsRoom() || r.isRemoved() {
 		return
 	}
-	if e, _, err := r.Host.Store.Entry(r.ctx, r.ID, leave.EntryID); err == nil { // the next flush tries again
+	e, _, err := r.Host.Store.Entry(r.ctx, r.ID, leave.EntryID)
+	if err != nil {
+		return // the next flush tries again
+	}
+	hasAskedToReturn := r.core.Graph().AdmittedInVain()[r.device] > e.TS
+	if !hasAskedToReturn {
 		r.followOldLeave(e)
 	}
 }

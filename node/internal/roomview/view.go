@@ -235,6 +235,8 @@ func (v *View) Waiting() chat.Waiting {
 	switch others := len(v.Member) - len(v.Firsts) - 1; {
 	case v.Order.Diverged > 0:
 		return chat.Waiting{Reason: chat.WaitDiffers, Index: v.Order.Diverged}
+	case !v.Self && !v.Removed && v.AdmittedInVain[v.Origin.Device] > 0: // the administrators see its request again
+		return chat.Waiting{Reason: chat.WaitApproval, Members: v.Admins()}
 	case !v.Self:
 		return v.WaitingWith(chat.WaitRemoved)
 	case v.Unaccepted():
