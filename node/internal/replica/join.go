@@ -266,6 +266,9 @@ func (j *joining) askOnce(
 	var addrs []string
 	v := j.View()
 	for _, p := range l.Peers {
+		if j.acceptsOldAdmission(v, p.Device) {
+			continue
+		}
 		if len(p.Addrs) == 0 { // its addresses are known from other rooms
 			known = append(known, p.Device)
 		}
@@ -312,6 +315,13 @@ func (j *joining) askOnce(
 		reply = wire.JoinReply{Refused: wire.RefusedNeedsCreator}
 	}
 	return reply, via, err
+}
+
+// acceptsOldAdmission reports whether d is a mailbox that shares the room with this device, while the device needs a new
+// admission. That mailbox would welcome the device before any member has written an Admit entry.
+func (j *joining) acceptsOldAdmission(v *roomview.View, d ordering.DeviceKey) bool {
+	_, shares := j.Host.Connections.Sharing(j.ID)[d]
+	return shares && v.IsMailbox(d) && v.SeeksNewAdmission()
 }
 
 // lacksRemoval reports whether this device knows of its removal, and a member with the given entries does not. That member
