@@ -177,3 +177,32 @@ func TestARestoredVoterLearnsThatItHasLeftWhileItStillHasASeat(t *testing.T) {
 		}
 	})
 }
+
+func TestNameThatIsChosenAfterARestoreWinsOverTheOneThatTheBackupLacks(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid", "Dan")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		switchOn(ana, bob)
+		backup := bob.backup()
+		for range 5 { // orders the older name last
+			bob.tell("chatter")
+		}
+		bob.succeeds(bob.SetUsername(t.Context(), "Bob Older"))
+		time.Sleep(meetingTime)
+		ana.stop()
+		bob = bob.restoredFrom(backup)
+		bob.succeeds(bob.SetUsername(t.Context(), "Bob Later"))
+		bob.stop()
+		meetBriefly(bob, cid)
+		meetBriefly(ana, cid)
+		meetBriefly(bob, cid)
+		for _, r := range []*rig{ana, bob, cid} {
+			r.workAlone(func() {
+				if owner, _ := r.inner().View().Authors.Owner(bob.device()); owner.Name != "Bob Later" {
+					t.Errorf("%s calls him %q", r.NodeID(), owner.Name)
+				}
+			})
+		}
+	})
+}

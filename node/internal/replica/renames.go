@@ -155,7 +155,8 @@ func (ls *lines) settleNames(ctx context.Context, w *storage.Write, people []ord
 	var corrected []storage.Author
 	for _, person := range people {
 		records := ls.recordsOf(person)
-		if len(records) < 2 {
+		isRestored := len(records) == 1 && hasSeveralInstances(ls.state.core.Graph(), records[0].Device)
+		if len(records) < 2 && !isRestored {
 			continue
 		}
 		latest, err := ls.latestRename(ctx, person)
