@@ -340,3 +340,19 @@ func TestRemovedMemberIsToldToAskTheAdministratorWhoRemovedIt(t *testing.T) {
 		}
 	})
 }
+
+func TestCreatorWhoIsAloneIsStillToldThatTheOrderNeedsARemovedVoter(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Dan") // the last member to stop has the vote
+		ana := nodes[0]
+		cid := ana.letsIn("Cid")
+		ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Dan")) })
+		meetBriefly(ana, cid)
+		switchOn(ana)
+		time.Sleep(meetingTime)
+		if w := ana.state(lobby).Waiting; !w.Removed || !slices.Equal(w.Members, []string{"Dan"}) {
+			t.Errorf("the room waits: %+v", w)
+		}
+	})
+}

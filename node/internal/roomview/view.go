@@ -248,8 +248,7 @@ func (v *View) Waiting() chat.Waiting {
 	case others <= 0:
 		return v.waitingAlone()
 	case v.Present() == 0 && !slices.ContainsFunc(v.Online, v.IsMailbox):
-		away, _ := v.VotersAway(v.Online)
-		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device), Away: len(away) > 0}
+		return v.waitingForAnybody()
 	case v.Order.Inheriting:
 		return v.waitingForWitnesses()
 	case len(v.PossibleVoters()) > 0:
@@ -268,6 +267,18 @@ func (v *View) Waiting() chat.Waiting {
 		Members: v.TitlesOfAwaited(v.Order.WaitingFor),
 		Enough:  v.answersNeeded(),
 	}
+}
+
+// waitingForAnybody returns the status of a room whose other members are all away. If their return would not help, because
+// the order needs a former member, the status says that instead.
+func (v *View) waitingForAnybody() chat.Waiting {
+	if v.NeedsFormerVoters() && !v.Private() {
+		if lost := v.waitingForLost(); lost.Removed {
+			return lost
+		}
+	}
+	away, _ := v.VotersAway(v.Online)
+	return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device), Away: len(away) > 0}
 }
 
 // answersNeeded returns how many of the awaited members must answer, or 0 for all. A leader needs only a majority
