@@ -186,6 +186,9 @@ func TestReadingReachesOnlyTheLinkedDeviceWhileReceiptsAreOff(t *testing.T) {
 		desk, laptop, bob := anaWithTwoComputers(t)
 		switchOn(desk, laptop, bob)
 		desk.succeeds(desk.SetRoomSettings(t.Context(), lobby, chat.RoomSettings{Notify: chat.NotifyAll, HideRead: true}))
+		desk.wantUnread(1) // the greeting
+		desk.readAll()
+		time.Sleep(meetingTime)
 		for _, isLaptopOn := range []bool{true, false} {
 			id := bob.tell("lunch?")
 			laptop.untilShown(id)
