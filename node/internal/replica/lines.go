@@ -303,11 +303,18 @@ func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []stora
 
 // isHistory reports whether e already existed when this node was admitted to a group. It is false in a direct
 // conversation, where earlier messages are addressed to the local person. It is also false if the person was in the
-// group on a linked device when e was written.
+// group when e was written, on a linked device or by an admission that the members did not accept.
 func (ls *lines) isHistory(e *ordering.Entry) bool {
 	isGroup := ls.state.pair == ordering.Pair{}
 	predatesAdmission := e.Seq <= ls.state.meta.Target[e.Origin] && !ls.restored
-	return isGroup && predatesAdmission && !ls.People.Linked.WasIn(ls.ID, e.WallMS)
+	return isGroup && predatesAdmission && !ls.People.Linked.WasIn(ls.ID, e.WallMS) && !ls.wasAlreadyIn(e)
+}
+
+// wasAlreadyIn reports whether this device has taken part in the room without a break since before e was written.
+func (ls *lines) wasAlreadyIn(e *ordering.Entry) bool {
+	g, self := ls.state.core.Graph(), ls.state.self
+	hasWritten := g.Holds(ordering.EntryID{Origin: self, Seq: 1})
+	return hasWritten && !g.EverWent(self.Device) && !g.SeemsOlder(e.ID(), e.WallMS, self.Device)
 }
 
 // AddKey adds an already persisted room key to the key ring and decrypts the stored entries that need it.

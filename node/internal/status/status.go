@@ -313,6 +313,9 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 		if _, lacksRoom := unaware[m.Device]; lacksRoom && !v.Heard[m.Device] {
 			c.State = chat.PeerJoined
 		}
+		if _, needsInvite := v.Uninvited[m.Device]; needsInvite && !v.Unaccepted() {
+			c.State = chat.PeerJoined // the two devices exchange nothing in this room
+		}
 		if c.Self {
 			c.State = chat.PeerConnected
 		}

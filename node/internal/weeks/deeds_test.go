@@ -63,8 +63,11 @@ func (s *screen) learns(d *deed, from *device) bool {
 }
 
 // rejects reports whether this device has learnt of a member's removal before it learnt of d, which came in through that
-// member. It accepts no entries from d then (H6).
+// member, or says that d needs a new invite. It accepts no entries from d then (H6).
 func (s *screen) rejects(d *device) bool {
+	if s.lists(d) && d.screens[s.model].isUnaccepted() && s.world.warningOf(s.device, chat.WarnUninvited) != nil {
+		return true
+	}
 	for range s.world.devices { // returns can make the chain of admitters a cycle
 		admitter := s.model.admitters[d]
 		if admitter == nil || s.lists(d) {
