@@ -106,19 +106,16 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 	})
 }
 
-const (
-	// quickFailure is the time within which a call fails if it has used a connection from before the mailbox's restart.
-	quickFailure = 2 * time.Second
-	// redialPause lets a failed dial end. A new call would otherwise share its result.
-	redialPause = 250 * time.Millisecond
-)
+// redialPause lets a failed dial end. A new call would otherwise share its result.
+const redialPause = 250 * time.Millisecond
 
-// retryOnce makes a call for which a user waits, and repeats the call if it has failed quickly and without an answer.
+// retryOnce makes a call for which a user waits, and repeats the call if it has failed without an answer. The first call may
+// have used a connection from before the mailbox's restart. It may also have joined an older dial, in which libp2p does not try
+// an address a second time.
 func retryOnce(call func() error) error {
-	began := time.Now()
 	err := call()
 	_, isAnswer := errors.AsType[mailbox.Refusal](err)
-	if err == nil || isAnswer || time.Since(began) > quickFailure {
+	if err == nil || isAnswer {
 		return err
 	}
 	time.Sleep(redialPause)
