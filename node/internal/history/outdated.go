@@ -85,16 +85,16 @@ func (h *History) linesWithIDs(ctx context.Context, r *replica.Room, ids []order
 }
 
 // renamesOfAuthor returns the lines by which the author of the rename in row has changed their name. Finding them examines
-// the whole room, so it returns none if the author has one device, or still has the name in row.
+// the whole room, so it returns none if the author has written only one chain, or still has the name in row.
 func (h *History) renamesOfAuthor(ctx context.Context, r *replica.Room, v *roomview.View, row *storage.Row) []storage.Row {
-	devices := 0
+	chains := 0
 	for d := range v.Authors {
 		if v.Authors.Find(d, row.ClientKey) >= 0 {
-			devices++
+			chains += max(1, v.Chains[d])
 		}
 	}
 	name, _ := v.Authors.NameOf(row.ID.Origin.Device, row.ClientKey)
-	if devices < 2 || name == row.Line.Sender {
+	if chains < 2 || name == row.Line.Sender {
 		return nil
 	}
 	var found []storage.Row

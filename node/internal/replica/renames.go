@@ -155,7 +155,7 @@ func (ls *lines) settleNames(ctx context.Context, w *storage.Write, people []ord
 	var corrected []storage.Author
 	for _, person := range people {
 		records := ls.recordsOf(person)
-		isRestored := len(records) == 1 && hasSeveralInstances(ls.state.core.Graph(), records[0].Device)
+		isRestored := len(records) == 1 && countChains(ls.state.core.Graph())[records[0].Device] > 1
 		if len(records) < 2 && !isRestored {
 			continue
 		}

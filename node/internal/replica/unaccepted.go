@@ -107,7 +107,7 @@ func (s *strangers) removedAdmitter() ordering.DeviceKey {
 	hasAccepted := func(m dag.Member) bool {
 		isOther := m.Device != s.Host.Device && m.Device != r.admitter
 		holdsBoth := s.state.core.Holds(m.Device, r.cause) && s.state.core.Holds(m.Device, admit)
-		mayHaveLostAdmit := m.Device == r.member && hasSeveralInstances(g, m.Device)
+		mayHaveLostAdmit := m.Device == r.member && countChains(g)[m.Device] > 1
 		isStray := slices.Contains(g.Strays(), m.Device) // a stray may be rejected too
 		return isOther && holdsBoth && !mayHaveLostAdmit && !isStray
 	}
@@ -119,15 +119,13 @@ func (s *strangers) removedAdmitter() ordering.DeviceKey {
 	return s.rejection.admitter
 }
 
-// hasSeveralInstances reports whether a device has written more than one chain, as it does after a restore.
-func hasSeveralInstances(g *dag.Graph, d ordering.DeviceKey) bool {
-	chains := 0
+// countChains returns how many chains each device has written. A restored device has several.
+func countChains(g *dag.Graph) map[ordering.DeviceKey]int {
+	chains := make(map[ordering.DeviceKey]int)
 	for origin := range g.Have() {
-		if origin.Device == d {
-			chains++
-		}
+		chains[origin.Device]++
 	}
-	return chains > 1
+	return chains
 }
 
 func (s *strangers) rejectionSetting() string { return host.SettingRejection + s.ID.String() }

@@ -286,6 +286,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	vs.lines.shownMembersVersion = g.MembersVersion()
 	v.Members = g.Known()
 	v.Names = naming.OfMembers(v.Members, g.Have())
+	v.Chains = countChains(g)
 	v.Authors = maps.Clone(vs.lines.Authors)
 	v.Phones = vs.lines.Phones
 	v.MergedPeople = vs.lines.MergedPeople
@@ -343,6 +344,7 @@ func copyMembers(v, old *roomview.View) {
 	v.MergedPeople = old.MergedPeople
 	v.NameOwners = old.NameOwners
 	v.Pair = old.Pair
+	v.Chains = old.Chains
 	v.Claimants = old.Claimants
 	v.Titles = old.Titles
 	v.Mailboxes = old.Mailboxes

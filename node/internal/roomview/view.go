@@ -109,6 +109,8 @@ type View struct {
 	// Uninvited has the members that came in through a device after that device's removal, and need a new invite. The
 	// value is the removed device.
 	Uninvited map[ordering.DeviceKey]ordering.DeviceKey
+	// Chains has the number of chains that each device has written. A restored device starts a new one.
+	Chains map[ordering.DeviceKey]int
 	// Renames lists the changes of the room's name that compete, in no particular order.
 	Renames []ordering.EntryID
 
