@@ -79,4 +79,5 @@ const (
 	WaitNewer    WaitReason = "newer"          // the room needs a newer version; also used while Joining
 	WaitDeclined WaitReason = "declined"       // an administrator did not let this device in
 	WaitDisk     WaitReason = "disk"           // the room could not be stored
+	WaitLeft     WaitReason = "left"           // this restored device had left after its backup, and has written messages since
 )

@@ -152,6 +152,33 @@ func TestARestoredDeviceLearnsThatItHasLeft(t *testing.T) {
 	})
 }
 
+func TestARestoredDeviceThatHasLeftSaysThatItsNewMessageIsNotDelivered(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Eva")
+		ana, bob, eva := nodes[0], nodes[1], nodes[2]
+		backup := eva.backup()
+		eva.succeeds(eva.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		eva = eva.restoredFrom(backup)
+		eva.tell("after the restore")
+
+		switchOn(ana)
+		time.Sleep(meetingTime)
+		eva.wantState(chat.Failed, chat.WaitLeft)
+		switchOff(eva)
+		switchOn(eva)
+		time.Sleep(meetingTime)
+		eva.wantState(chat.Failed, chat.WaitLeft)
+
+		eva.join(ana.invite(chat.InviteOptions{}))
+		ana.until("the message arrives", func() bool {
+			return slices.ContainsFunc(ana.history(), func(m chat.Message) bool { return m.Text == "after the restore" })
+		})
+	})
+}
+
 func TestARestoredVoterLearnsThatItHasLeftWhileItStillHasASeat(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -182,10 +209,16 @@ func TestNameThatIsChosenAfterARestoreWinsOverTheOneThatTheBackupLacks(t *testin
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := allOff(t, "Ana", "Bob", "Cid", "Dan")
-		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		voters := nodes[0].inner().View().Order.Voters
+		votes := func(r *rig) bool {
+			return slices.ContainsFunc(voters, func(o ordering.Origin) bool { return o.Device == r.device() })
+		}
+		last := slices.IndexFunc(nodes, func(r *rig) bool { return !votes(r) })
+		nodes[last], nodes[3] = nodes[3], nodes[last]
+		ana, cid, bob := nodes[0], nodes[1], nodes[3] // Bob has no vote, so both renames stay tentative
 		switchOn(ana, bob)
 		backup := bob.backup()
-		for range 5 { // orders the older name last
+		for range 20 { // orders the older name last
 			bob.tell("chatter")
 		}
 		bob.succeeds(bob.SetUsername(t.Context(), "Bob Older"))
@@ -202,7 +235,26 @@ func TestNameThatIsChosenAfterARestoreWinsOverTheOneThatTheBackupLacks(t *testin
 				if owner, _ := r.inner().View().Authors.Owner(bob.device()); owner.Name != "Bob Later" {
 					t.Errorf("%s calls him %q", r.NodeID(), owner.Name)
 				}
+				wantRenames(r, "Bob Later", "Bob Older (outdated)")
 			})
 		}
 	})
+}
+
+// wantRenames checks the new names in the lines about renames, in the order of the history.
+func wantRenames(r *rig, want ...string) {
+	r.t.Helper()
+	var got []string
+	for _, m := range r.lines() {
+		switch {
+		case m.Kind != chat.KindRenamed:
+		case m.Change.Overruled:
+			got = append(got, m.Sender+" (outdated)")
+		default:
+			got = append(got, m.Sender)
+		}
+	}
+	if !slices.Equal(got, want) {
+		r.t.Errorf("%s shows the renames %q, want %q", r.NodeID(), got, want)
+	}
 }

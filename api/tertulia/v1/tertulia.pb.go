@@ -2253,7 +2253,7 @@ type Waiting struct {
 	//   - joining: admission, inviters, member, invite, older, newer, creator, approval, mailbox,
 	//     history, restored
 	//   - failed: expired, revoked, used-up, unknown-invite, too-often, removed, declined, full,
-	//     wrong-room, newer, disk
+	//     wrong-room, newer, disk, left
 	//   - archive: archive
 	Reason string `protobuf:"bytes,1,opt,name=reason,proto3" json:"reason,omitempty"`
 	// Display names of the members that the room is waiting for.

@@ -403,6 +403,7 @@ const (
 	WaitInvite    = "The members who are online have not received this invite, or your earlier request, yet. Joining continues as soon as another member passes it on, unless the invite expires before a member has your request."
 	WaitExpired   = "This invite has expired. Ask for a new one."
 	WaitRevoked   = "This invite was revoked. Ask for a new one."
+	WaitLeft      = "You left this conversation after the restored backup was made. What you have written since the restore is delivered only if you join with a new invite."
 	WaitUsedUp    = "This invite has been used up. Ask for a new one."
 	WaitNoInvite  = "This invite does not work. Ask for a new one."
 	WaitTooOften  = "You cannot join this conversation again, because you have left it too many times."

@@ -56,7 +56,7 @@ func Waiting(room string, w chat.Waiting) string {
 		chat.WaitApproval, chat.WaitMailbox:
 		return joinPending(w)
 	case chat.WaitExpired, chat.WaitRevoked, chat.WaitUsedUp, chat.WaitUnknown, chat.WaitTooOften, chat.WaitFull,
-		chat.WaitWrong, chat.WaitNewer, chat.WaitDeclined, chat.WaitDisk:
+		chat.WaitWrong, chat.WaitNewer, chat.WaitDeclined, chat.WaitDisk, chat.WaitLeft:
 		return joinFailed(w)
 	}
 	return unknownReason(w)
@@ -176,6 +176,9 @@ func joinFailed(w chat.Waiting) string {
 			"To ask again, you need a new invite."
 	case chat.WaitDisk:
 		return "The room could not be saved on the disk. Free some space, then join again."
+	case chat.WaitLeft:
+		return "You left this room after the restored backup was made. " +
+			"What you have written since the restore is delivered only if you join with a new invite."
 	}
 	return unknownReason(w)
 }

@@ -162,6 +162,7 @@ var closedTexts = map[chat.WaitReason]string{
 	chat.WaitFull:      phrase.WaitFull,
 	chat.WaitNewer:     phrase.WaitNewer,
 	chat.WaitDisk:      phrase.WaitDisk,
+	chat.WaitLeft:      phrase.WaitLeft,
 }
 
 // OthersOnline reports whether another member of a room is online, or a person on a phone that this node serves.

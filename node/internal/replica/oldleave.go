@@ -78,7 +78,8 @@ func (r *Room) checkFetchedLeave() {
 }
 
 // followOldLeave marks the room as left by an entry that this device wrote after its backup. If the person has joined
-// again since then, the reason makes this device ask a linked one for an invite.
+// again since then, the reason makes this device ask a linked one for an invite. Otherwise a room with new messages of this
+// device stays listed as failed, so that the user learns that they were not delivered.
 func (r *Room) followOldLeave(leave *ordering.Entry) {
 	reason := ""
 	choice := r.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, r.ID)]
@@ -86,10 +87,26 @@ func (r *Room) followOldLeave(leave *ordering.Entry) {
 		reason = string(chat.WaitInvite)
 	}
 	r.markLeft(reason)
+	if reason == "" && r.hasWrittenMessage() {
+		r.meta.State = string(chat.Failed)
+		r.meta.Reason = string(chat.WaitLeft)
+		defer r.joining.emitState()
+	}
 	if err := r.saveMeta(); err != nil { // the device finds the entry again after the next start
 		r.Log.Warn("could not store that this device has left", "err", err)
 	}
-	r.Log.Warn("this device left the room after its backup was made; messages written since the restore need a new invite to be delivered")
+	r.Log.Info("this device left the room after its backup was made")
 	r.views.publish()
 	r.Siblings.MembersChanged()
+}
+
+// hasWrittenMessage reports whether the current chain of this device has a message. An entry that cannot be read counts as one.
+func (r *Room) hasWrittenMessage() bool {
+	for seq := r.core.Graph().Have()[r.self]; seq > 0; seq-- {
+		e, _, err := r.Host.Store.Entry(r.ctx, r.ID, ordering.EntryID{Origin: r.self, Seq: seq})
+		if err != nil || e.Kind.Said() {
+			return true
+		}
+	}
+	return false
 }
