@@ -10,6 +10,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -46,13 +47,21 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 		if err := r.PostponeDeletion(ctx, n.host.Now().Add(maxPostponement)); err != nil {
 			return nil, err
 		}
-		return nil, chat.Errorf(chat.CodeConflict,
-			"The room “%s” will be deleted once the other members have learnt that you left. "+
-				"They may still need your last messages, or this node's vote on the message order.",
-			v.Meta.Name).
-			WithHint("To delete the room anyway: tertulia rooms delete %.12s --force", r.ID.String())
+		return nil, whyPostponed(v).WithHint("To delete the room anyway: tertulia rooms delete %.12s --force", r.ID.String())
 	}
 	return r, n.endRoom(ctx, r)
+}
+
+// whyPostponed returns the error that explains why a room is not deleted yet.
+func whyPostponed(v *roomview.View) *chat.Error {
+	if v.Entries == 0 {
+		return chat.Errorf(chat.CodeConflict,
+			"Your request to join “%s” will be deleted once a member has learnt that you withdrew it.", v.Meta.Name)
+	}
+	return chat.Errorf(chat.CodeConflict,
+		"The room “%s” will be deleted once the other members have learnt that you left. "+
+			"They may still need your last messages, or this node's vote on the message order.",
+		v.Meta.Name)
 }
 
 // isDeletionDue reports whether a postponed deletion of r can be carried out.

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -252,6 +253,9 @@ func TestCancelledJoinRequestIsWithdrawnAtTheNextMeeting(t *testing.T) {
 		carla.workAlone(func() {
 			carla.succeeds(carla.LeaveRoom(t.Context(), lobby))
 			carla.wantNoRooms()
+			if err := carla.DeleteRoom(t.Context(), lobby, false); err == nil || !strings.Contains(err.Error(), "withdrew") {
+				t.Errorf("deleting the request gives %v", err)
+			}
 		})
 		meetBriefly(carla, bob)
 		meetBriefly(bob, ana)

@@ -91,7 +91,7 @@ func (w *Window) newFileQueue(l *connection) *files.Queue {
 		Node:      l.orderedNode(),
 		Later:     l.later,
 		OnChange:  l.SetPlaceholders,
-		OnPause:   func(b *files.Batch) { w.uploads.Paused(w.listedRoom(b.Draft.Room).Name) },
+		OnPause:   func(b *files.Batch) { w.uploads.Paused(b, w.listedRoom(b.Draft.Room).Name) },
 		OnCaption: func(room, text string) { w.room.Editor.AddToDraft(room, text) },
 		OnText: func(d chat.Draft) {
 			if !l.Send(d) {

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
+	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
 	"tertulia/ui/internal/kit"
@@ -47,7 +48,11 @@ func (d *Controller) Show(id string) {
 		body:       kit.Column(gap),
 		none:       kit.Small(kit.Tr(phrase.MeetNone)),
 	}
-	p.Sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Meeting), kit.Tr(phrase.Close), "", p.body, nil)
+	title := phrase.MeetMenu
+	if slices.ContainsFunc(d.shown.Cards.Docked, func(v *cardview.View) bool { return v.Type != chat.CardPoll }) {
+		title = phrase.Meeting
+	}
+	p.Sheet = kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", p.body, nil)
 	p.due = dueVotes(d.shown.Cards.Docked)
 	kit.SetVisible(p.Title, id == "")
 	if room, _ := d.shown.OpenedRoom(); id == "" && d.Offered(&room) {

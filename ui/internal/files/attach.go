@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -236,9 +237,13 @@ func (a *Uploads) showSheet(b *Batch, cancelled func(caption string), send func(
 }
 
 // Paused tells the user that a batch was not sent to the room with the given name.
-func (a *Uploads) Paused(room string) {
+func (a *Uploads) Paused(b *Batch, room string) {
 	title := kit.Tr(phrase.FilesNotSent, locale.Args{"Name": roomtext.QuotedName(room)})
-	a.Notice.Warn(title, kit.Tr(phrase.FilesNotSentHint))
+	hint := kit.Tr(phrase.FilesNotSentHint)
+	if i := slices.IndexFunc(b.Files, func(u *Upload) bool { return u.hasNewWarning }); i >= 0 && b.Err == nil {
+		hint = kit.Tr(uncleanedText(b.Files[i].Uncleaned)) + " " + hint
+	}
+	a.Notice.Warn(title, hint)
 }
 
 // Uploads gathers the files that are about to be sent, and sends them.
