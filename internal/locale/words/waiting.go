@@ -88,14 +88,14 @@ func AwaitedVoters(members []string, enough int) string {
 
 // PassedVotes explains that the order needs the votes of former members, which absent members may have taken over.
 func PassedVotes(former, absent []string) string {
-	return "The order needs the vote of a former member: " + List(former) + ". That vote may have passed to another member, " +
+	return "The order needs the vote of a computer that is no longer in the room: " + List(former) + ". That vote may have passed to another member, " +
 		"which will be known when " + Returned(absent, 0) + "."
 }
 
 // RemovedVoters explains that nothing becomes final without the votes of the given former members. A former member
 // hands its vote over whenever it meets a member, so this node may not know of that yet.
 func RemovedVoters(members []string) string {
-	return "Nothing becomes final, because the order still needs the vote of a former member: " + List(members) +
+	return "Nothing becomes final, because the order still needs the vote of a computer that is no longer in the room: " + List(members) +
 		", unless a member who is away has taken it over."
 }
 
