@@ -43,13 +43,18 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 	if err != nil {
 		return nil, err
 	}
-	if v := r.View(); v.StillNeeded() && !force {
+	if v := r.View(); n.isStillNeeded(r) && !force {
 		if err := r.PostponeDeletion(ctx, n.host.Now().Add(maxPostponement)); err != nil {
 			return nil, err
 		}
 		return nil, whyPostponed(v).WithHint("To delete the room anyway: tertulia rooms delete %.12s --force", r.ID.String())
 	}
 	return r, n.endRoom(ctx, r)
+}
+
+// isStillNeeded reports whether deleting a room that was left could lose something that others have yet to receive.
+func (n *Node) isStillNeeded(r *replica.Room) bool {
+	return r.View().StillNeeded() || n.directs.NeedsGroup(r.View())
 }
 
 // whyPostponed returns the error that explains why a room is not deleted yet.
@@ -70,7 +75,7 @@ func (n *Node) isDeletionDue(r *replica.Room) bool {
 	if !isPostponed || !r.View().IsLeft() {
 		return false
 	}
-	return !r.View().StillNeeded() || n.host.Now().After(deadline)
+	return !n.isStillNeeded(r) || n.host.Now().After(deadline)
 }
 
 // startDueDeletions carries out the postponed deletions that are due, in the background.

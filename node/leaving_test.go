@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/ordering"
 	"tertulia/node/internal/devices"
 )
 
@@ -214,6 +215,35 @@ func TestDirectRequestArrivesAlthoughEitherPersonHasLeftTheGroup(t *testing.T) {
 			bob.untilDirect(room, chat.WaitRequest, "in private")
 		})
 	}
+}
+
+func TestDeletingAGroupWaitsUntilARequestToOneOfItsMembersHasArrived(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid", "Dan")
+		bob, cid, dan := nodes[1], nodes[2], nodes[3]
+		var direct string
+		var group ordering.RoomID
+		dan.workAlone(func() {
+			group = dan.inner().ID
+			direct, _ = dan.writeTo("Bob", "in private")
+			dan.succeeds(dan.LeaveRoom(t.Context(), lobby))
+			if err := dan.DeleteRoom(t.Context(), lobby, false); chat.CodeOf(err) != chat.CodeConflict {
+				t.Fatalf("the deletion is not postponed: %v", err)
+			}
+		})
+		switchOn(nodes[0], cid, dan)
+		time.Sleep(meetingTime)
+		switchOff(nodes[0], cid)
+		time.Sleep(meetingTime)
+
+		switchOn(bob)
+		bob.untilDirect(direct, chat.WaitRequest, "in private")
+		time.Sleep(meetingTime)
+		if dan.rooms.Room(group) != nil {
+			t.Error("the group is not deleted after the delivery")
+		}
+	})
 }
 
 func TestLeavingWhileNobodyIsOnlineWaitsForNoHandover(t *testing.T) {

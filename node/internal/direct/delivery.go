@@ -102,6 +102,15 @@ func (ds *Conversations) Addressees(r *replica.Room) map[ordering.DeviceKey]stri
 	return ds.rooms.LastDevicesOf(v.Pair.Other)
 }
 
+// NeedsGroup reports whether a request that has not arrived yet can reach its recipient only through a group that was left.
+func (ds *Conversations) NeedsGroup(group *roomview.View) bool {
+	return !group.Private() && slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
+		v := r.View()
+		isPending := v.Inside() && v.Room.Waiting.Reason == chat.WaitConsent && !ds.delivered(v)
+		return isPending && group.Authors.Joined(v.Pair.Other) && len(ds.rooms.DevicesOf(v.Pair.Other)) == 0
+	})
+}
+
 // deliver sends a request, retrying with backoff until the device takes it or ctx is done.
 func (ds *Conversations) deliver(ctx context.Context, e delivery) {
 	r := e.room
