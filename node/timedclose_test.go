@@ -106,6 +106,59 @@ func TestATimedCloseWaitsForAnAbsentMemberWhoMayHaveVoted(t *testing.T) {
 	}
 }
 
+func TestATimedCloseWithMostPeopleOnlineWaitsOnlyForVotesThatCouldTurnIt(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		early    int  // how many of the three people who stay vote for the first option
+		sawPoll  bool // the two others are online when the poll opens, and later vote for the second option
+		life     time.Duration
+		isClosed bool
+	}{
+		"a narrow lead":                {1, true, time.Hour, false},
+		"a safe lead":                  {3, true, time.Hour, true},
+		"away throughout a short poll": {1, false, time.Hour, true},
+		"away throughout a long poll":  {1, false, 48 * time.Hour, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				all := acquainted(t, "Ana", "Bob", "Cid", "Dan", "Eva")
+				ana, staying, leaving := all[0], all[:3], all[3:]
+				if !c.sawPoll {
+					switchOff(leaving...)
+				}
+				time.Sleep(meetingTime)
+				spec := lunch()
+				spec.Until = time.Now().Add(c.life)
+				id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
+				time.Sleep(meetingTime)
+				for _, r := range staying[:c.early] {
+					r.succeeds(r.move(id, chat.Move{Do: chat.DoVote, Choices: []int{1}}))
+				}
+				switchOff(staying...)
+				late := 0
+				if c.sawPoll {
+					for _, r := range leaving {
+						r.succeeds(r.move(id, chat.Move{Do: chat.DoVote, Choices: []int{2}}))
+						late++
+					}
+					switchOff(leaving...)
+				}
+				time.Sleep(c.life)
+				switchOn(staying...)
+				time.Sleep(time.Minute)
+				if got := ana.card(id).Closed; got != c.isClosed {
+					t.Fatalf("the poll is closed: %t", got)
+				}
+				if !c.isClosed {
+					switchOn(leaving...)
+					ana.untilResult(id, c.early, late)
+				}
+			})
+		})
+	}
+}
+
 func TestATimedCloseWaitsForTheThirdOfThreePeople(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

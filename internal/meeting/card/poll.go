@@ -163,6 +163,28 @@ func (p *poll) count(choices []int, sign int) {
 	}
 }
 
+// MayTurn reports whether the outcome of a poll could change if those of the given people who have not voted did so. That
+// is assumed for any eligible voter of a decision, and never for a quiz.
+func (b *Board) MayTurn(people []ordering.PersonKey) bool {
+	p, isPoll := b.rules.(*poll)
+	if !isPoll || len(p.Answer) > 0 {
+		return false
+	}
+	outstanding := 0
+	for _, person := range people {
+		isEligible := p.listed == nil || p.listed[person]
+		if isEligible && len(p.ballots[person].choices) == 0 {
+			outstanding++
+		}
+	}
+	if outstanding == 0 {
+		return false
+	}
+	counts := slices.Sorted(slices.Values(p.counts))
+	lead := counts[len(counts)-1] - counts[len(counts)-2]
+	return p.listed != nil || lead <= outstanding
+}
+
 func (p *poll) show(c *chat.Card, to *Reader) {
 	c.Options = p.Options
 	c.Several = p.Several

@@ -3,6 +3,7 @@ package cards
 import (
 	"context"
 	"encoding/hex"
+	"errors"
 	"slices"
 	"time"
 
@@ -223,7 +224,13 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 		} else {
 			now.collection = newCollection(v, b, due, k.started, k.host.Now())
 		}
-		again, err := now.collection.advance(ctx, t.room, k.host.Net.Offline())
+		withVotes, err := t.board(ctx, id)
+		if errors.Is(err, card.ErrNoCard) { // it was deleted
+			withVotes = b
+		} else if err != nil {
+			return nil, err
+		}
+		again, err := now.collection.advance(ctx, t.room, withVotes, k.host.Net.Offline())
 		if err != nil {
 			return nil, err
 		}

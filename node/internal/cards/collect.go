@@ -34,9 +34,9 @@ const (
 // then has those moves in its causal past, so they come before it in the order and count.
 type collection struct {
 	began      time.Time
+	opened     time.Time // when the card was posted
 	due        time.Time // the card's closing time
 	isPoll     bool
-	isLive     bool                             // the card was open for at most longestLivePoll
 	graceUntil time.Time                        // deadline for disconnected members to connect
 	asked      map[ordering.DeviceKey]time.Time // when each peer was first asked
 	collected  map[ordering.DeviceKey]bool      // peers whose entries have all been fetched
@@ -46,9 +46,9 @@ type collection struct {
 func newCollection(v *roomview.View, b *board, due, started, now time.Time) *collection {
 	c := &collection{
 		began:      now,
+		opened:     time.UnixMilli(b.message.WallMS),
 		due:        b.Until(),
 		isPoll:     b.Opening().Type == chat.CardPoll,
-		isLive:     b.Until().Sub(time.UnixMilli(b.message.WallMS)) <= longestLivePoll,
 		graceUntil: started.Add(connectGrace),
 		asked:      map[ordering.DeviceKey]time.Time{},
 		collected:  map[ordering.DeviceKey]bool{},
@@ -61,7 +61,7 @@ func newCollection(v *roomview.View, b *board, due, started, now time.Time) *col
 
 // advance asks the connected peers for their entries. It returns when to call it again, or zero if the card
 // may be closed. offline is true if this computer has no network.
-func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool) (again time.Time, err error) {
+func (c *collection) advance(ctx context.Context, r *replica.Room, b *board, offline bool) (again time.Time, err error) {
 	v, now := r.View(), r.Host.Now()
 	var pending []ordering.DeviceKey
 	for _, d := range v.Connected {
@@ -87,7 +87,7 @@ func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool)
 		return now.Add(fetchPoll), err
 	case len(caughtUp) < len(pending), len(c.awaitedMailboxes(v)) > 0, absent > 0 && now.Before(c.graceUntil):
 		return now.Add(awayPoll), err
-	case c.isAlone(r), c.awaitsAbsentVoters(v, now):
+	case c.isAlone(r), c.awaitsAbsentVoters(v, b, now):
 		return now.Add(alonePoll), err
 	}
 	return time.Time{}, err
@@ -102,37 +102,56 @@ func (c *collection) isAlone(r *replica.Room) bool {
 			return false
 		}
 	}
-	return v.HasAudience() && v.Room.Phones == 0 && c.hasUnheardMember(v)
+	return v.HasAudience() && v.Room.Phones == 0 && len(c.unheardMembers(v)) > 0
 }
 
-// hasUnheardMember reports whether a member has neither connected nor written since the closing time.
-func (c *collection) hasUnheardMember(v *roomview.View) bool {
+// isLive reports whether the card was open for so short a time that people may be waiting for its result.
+func (c *collection) isLive() bool { return c.due.Sub(c.opened) <= longestLivePoll }
+
+// unheardMembers returns the members that have neither connected nor written since the closing time.
+func (c *collection) unheardMembers(v *roomview.View) (unheard []ordering.DeviceKey) {
 	for d := range v.Member {
 		if d != v.Origin.Device && !c.collected[d] && v.LastSeen(d).Before(c.due) {
-			return true
+			unheard = append(unheard, d)
 		}
 	}
-	return false
+	return unheard
 }
 
-// awaitsAbsentVoters reports whether an overdue poll must stay open for an absent member who may have voted. A poll does
-// not wait once at least three people, and more than half of all, are online. It does not wait in a room with a mailbox,
-// which collects the votes, or if as many phone users may be waiting for a short poll's result as members are absent.
-func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
+// awaitsAbsentVoters reports whether an overdue poll must stay open for an absent member who may have voted. Once at least
+// three people, and more than half of all, are online, it waits only for votes that could change the outcome. It does not wait
+// in a room with a mailbox, which collects the votes, or if as many phone users may be waiting for a short poll's result as
+// members are absent.
+func (c *collection) awaitsAbsentVoters(v *roomview.View, b *board, now time.Time) bool {
 	present := map[ordering.DeviceKey]bool{v.FirstOf(v.Origin.Device): true}
 	for _, d := range v.Connected {
 		if v.Member[d] {
 			present[v.FirstOf(d)] = true
 		}
 	}
-	areMostHere := len(present) > 2 && 2*len(present) > v.PeopleCount()
 	absent := v.PeopleCount() - len(present)
-	phonesMayWait := c.isLive && v.Room.Phones >= max(1, absent)
+	phonesMayWait := c.isLive() && v.Room.Phones >= max(1, absent)
 	closesAtOnce := !c.isPoll || phonesMayWait || len(v.Room.Mailboxes) > 0
-	if closesAtOnce || areMostHere || now.Sub(c.due) >= absenceLimit {
+	if closesAtOnce || now.Sub(c.due) >= absenceLimit {
 		return false
 	}
-	return c.hasUnheardMember(v)
+	if areMostHere := len(present) > 2 && len(present) > absent; areMostHere {
+		return b.MayTurn(c.possibleVoters(v))
+	}
+	return len(c.unheardMembers(v)) > 0
+}
+
+// possibleVoters returns the people who may have voted on a computer that is off. A short poll is assumed to have reached
+// only the computers that were seen while it was open.
+func (c *collection) possibleVoters(v *roomview.View) (people []ordering.PersonKey) {
+	for _, d := range c.unheardMembers(v) {
+		owner, isKnown := v.Authors.Owner(d)
+		mayHavePoll := !c.isLive() || v.LastSeen(d).After(c.opened)
+		if isKnown && mayHavePoll && !slices.Contains(people, owner.Person) {
+			people = append(people, owner.Person)
+		}
+	}
+	return people
 }
 
 // awaitedMailboxes returns the names of the mailboxes that are out of reach and may hold moves.
