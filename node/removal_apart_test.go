@@ -574,3 +574,30 @@ func TestLastWordsFilesAndLeaveThatOnlyARemovedMemberHasReachTheOthers(t *testin
 		}
 	})
 }
+
+func TestRemovedDeviceAndAnUnawareMemberDoNotSeemToBeTogether(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Dee")
+		ana, bob, dee := nodes[0], nodes[1], nodes[2]
+		ana.workAlone(func() {
+			ana.say("Dee lacks this, and so cannot pass her removal on")
+			ana.expel(dee)
+		})
+		meetBriefly(ana, dee)
+
+		switchOn(bob, dee)
+		time.Sleep(5 * time.Second)
+		for range 60 {
+			bob.succeeds(bob.Typing(t.Context(), lobby))
+			time.Sleep(time.Second)
+			if typing := dee.state(lobby).Typing; len(typing) > 0 {
+				t.Fatalf("the removed device sees %s typing", typing[0].Name)
+			}
+			listed := chat.MembersCalled(must(bob.Members(t.Context(), lobby))(t), dee.PeerID())[0]
+			if online := bob.state(lobby).Online; online != 1 || listed.State == chat.PeerConnected {
+				t.Fatalf("%d members are online, and the removed one is %s", online, listed.State)
+			}
+		}
+	})
+}

@@ -53,6 +53,7 @@ type Replica struct {
 	Clock      uint64
 	Diverged   bool
 	CatchingUp bool // still fetching the entries that we had when it connected
+	Former     bool // it says that it has left or was removed
 }
 
 // ProvableIndex returns the final index up to which this replica can bring other members, or soon can. That is less than
@@ -80,6 +81,7 @@ func (c *Core) Order() Order {
 				Clock:      s.Clock,
 				Diverged:   s.Diverged,
 				CatchingUp: c.peers.catchingUp(o.Device),
+				Former:     s.Former,
 			})
 			isAhead := s.Commit > c.status.Commit && c.graph.IsMember(o.Device)
 			v.Behind = v.Behind || isAhead && c.peers.leader() == ordering.Origin{}

@@ -183,7 +183,7 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 
 // typingToShow returns the typing indicator that the peer d sent in m, or nil if there is none to show.
 func (p *presence) typingToShow(v *roomview.View, d ordering.DeviceKey, m *ordering.Ephemeral) *ordering.Typing {
-	if m.Typing == nil || !v.Member[d] {
+	if m.Typing == nil || !v.Member[d] || v.Removed {
 		return nil
 	}
 	isOwnPerson := p.People.Linked.Has(d) && !m.Phones

@@ -154,7 +154,9 @@ func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
 	version := vs.Host.Connections.Version.Load()
 	peers := vs.state.core.Connected()
 	v.Wrote = vs.separation.Wrote(vs.Host.Now())
-	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
+	v.SaidGone = v.FindSaidGone()
+	samePeers := sameMembers && slices.Equal(peers, vs.shownPeers) && slices.Equal(v.SaidGone, old.SaidGone)
+	if samePeers && version == vs.shownLinks {
 		v.Connected = old.Connected
 		v.Online = old.Online
 		v.Heard = old.Heard
@@ -169,7 +171,7 @@ func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
 	v.Seen = vs.separation.Seen()
 	v.Leavers, v.RemovedPeers = vs.connectedFormerMembers(v)
 	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool {
-		return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d)
+		return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d) || slices.Contains(v.SaidGone, d)
 	})
 }
 

@@ -114,6 +114,9 @@ type View struct {
 	// Renames lists the changes of the room's name that compete, in no particular order.
 	Renames []ordering.EntryID
 
+	// SaidGone has the members that say that they have left or were removed, while the graph lacks that entry. They
+	// receive nothing, and are not shown as online.
+	SaidGone []ordering.DeviceKey
 	// RemovedPeers are the connected devices that were removed, and still share the room.
 	RemovedPeers []ordering.DeviceKey
 
@@ -369,6 +372,16 @@ func (v *View) Present() int { return v.MembersAmong(v.Online) + len(v.Heard) }
 
 // IsOnline reports whether another member is shown as online.
 func (v *View) IsOnline(d ordering.DeviceKey) bool { return v.Heard[d] || slices.Contains(v.Online, d) }
+
+// FindSaidGone returns the value of [View.SaidGone].
+func (v *View) FindSaidGone() (devices []ordering.DeviceKey) {
+	for _, r := range v.Order.Replicas {
+		if r.Former && v.Member[r.Origin.Device] {
+			devices = append(devices, r.Origin.Device)
+		}
+	}
+	return devices
+}
 
 // MembersAmong counts the members among some devices.
 func (v *View) MembersAmong(devices []ordering.DeviceKey) (count int) {

@@ -313,8 +313,9 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 		if _, lacksRoom := unaware[m.Device]; lacksRoom && !v.Heard[m.Device] {
 			c.State = chat.PeerJoined
 		}
-		if _, needsInvite := v.Uninvited[m.Device]; needsInvite && !v.Unaccepted() {
-			c.State = chat.PeerJoined // the two devices exchange nothing in this room
+		_, needsInvite := v.Uninvited[m.Device]
+		if needsInvite && !v.Unaccepted() || slices.Contains(v.SaidGone, m.Device) {
+			c.State = chat.PeerJoined // the device receives nothing in this room
 		}
 		if c.Self {
 			c.State = chat.PeerConnected
