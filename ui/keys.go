@@ -107,7 +107,8 @@ func (w *Window) shortcut(s fyne.Shortcut) bool {
 	}
 	for _, s := range w.shortcuts() {
 		if s.key == c.KeyName && s.modifier == c.Modifier {
-			if w.main.Visible() && !w.covered() {
+			endsWindow := s.key == fyne.KeyQ || s.key == fyne.KeyW
+			if (w.main.Visible() || endsWindow) && !w.covered() {
 				s.do()
 			}
 			return true
