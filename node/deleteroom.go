@@ -63,6 +63,10 @@ func whyPostponed(v *roomview.View) *chat.Error {
 		return chat.Errorf(chat.CodeConflict,
 			"Your request to join “%s” will be deleted once a member has learnt that you withdrew it.", v.Meta.Name)
 	}
+	if !v.StillNeeded() {
+		return chat.Errorf(chat.CodeConflict,
+			"“%s” will be deleted once your request for a direct conversation has reached one of its members.", v.Meta.Name)
+	}
 	return chat.Errorf(chat.CodeConflict,
 		"The room “%s” will be deleted once the other members have learnt that you left. "+
 			"They may still need your last messages, or this node's vote on the message order.",

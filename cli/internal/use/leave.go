@@ -13,7 +13,6 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/client"
-	"tertulia/internal/locale/words"
 	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/roster"
 )
@@ -56,13 +55,7 @@ conversation. In a script, it never asks.`,
 		}
 		view, _ := c.View(ctx) // a missing warning must not prevent leaving
 		warnUndelivered(env, &view, room)
-		requested := roomtext.UndeliveredRequests(view.Rooms, members)
-		strandsRequest := len(requested) > 0 && !was.Private()
-		if strandsRequest {
-			env.Tell(fmt.Sprintf("Your request for a direct conversation has not reached %s yet.", words.List(requested)),
-				"If you also delete this room, the request may never arrive.")
-		}
-		hasConsequences := lastAdmin || servesPhones || strandsRequest || roomtext.IsUndeliveredRequest(&was)
+		hasConsequences := lastAdmin || servesPhones || roomtext.IsUndeliveredRequest(&was)
 		if asks && hasConsequences {
 			if err := confirmLeaving(ctx, env); err != nil {
 				return err

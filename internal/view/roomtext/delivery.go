@@ -78,21 +78,6 @@ func IsUndeliveredRequest(r *chat.Room) bool {
 	return r.Waiting.Reason == chat.WaitConsent && isUndelivered(r.Last)
 }
 
-// UndeliveredRequests returns the names of the given members who have not received the user's request for a direct
-// conversation. A node takes such a request only from a person with whom it shares a room.
-func UndeliveredRequests(rooms []chat.Room, members []chat.Member) (names []string) {
-	for i := range rooms {
-		r := &rooms[i]
-		isRecipient := func(p chat.Person) bool { return p.ID == r.With.ID }
-		hasRecipient := func(m chat.Member) bool { return slices.ContainsFunc(m.People, isRecipient) }
-		lacksOnlyFile := r.Members > 1 && r.Last != nil && r.Last.File != nil // a file waits for the acceptance
-		if IsUndeliveredRequest(r) && !lacksOnlyFile && slices.ContainsFunc(members, hasRecipient) {
-			names = append(names, markup.VisibleLine(r.Name))
-		}
-	}
-	return names
-}
-
 // DeliveryText says who must come online for the person's messages to be delivered, and that the program has to stay
 // open. It is "" if nothing waits. Absence is normal, so the text is shown on request and not in a banner.
 func DeliveryText(lang locale.Language, r *chat.Room) string {

@@ -68,19 +68,3 @@ func TestUndeliveredStateAndBannerForEachRoomSituation(t *testing.T) {
 		}
 	}
 }
-
-func TestUndeliveredRequestsAreThoseToMembersOfTheRoom(t *testing.T) {
-	request := func(name string, received int) chat.Room {
-		return chat.Room{
-			Name: name, With: chat.Person{ID: name}, Waiting: chat.Waiting{Reason: chat.WaitConsent},
-			Last: &chat.Message{Kind: chat.KindText, Mine: true, Received: received},
-		}
-	}
-	arrivedWithoutFile := request("Ed", 1)
-	arrivedWithoutFile.Members, arrivedWithoutFile.Last.File = 2, &chat.File{State: chat.FileHere}
-	rooms := []chat.Room{request("Bo", 1), request("Cy", 2), request("Di", 1), arrivedWithoutFile}
-	members := []chat.Member{{People: []chat.Person{{ID: "Bo"}}}, {People: []chat.Person{{ID: "Cy"}, {ID: "Ed"}}}}
-	if got := UndeliveredRequests(rooms, members); len(got) != 1 || got[0] != "Bo" {
-		t.Errorf("got %q, want only Bo", got)
-	}
-}

@@ -104,7 +104,10 @@ func (ds *Conversations) Addressees(r *replica.Room) map[ordering.DeviceKey]stri
 
 // NeedsGroup reports whether a request that has not arrived yet can reach its recipient only through a group that was left.
 func (ds *Conversations) NeedsGroup(group *roomview.View) bool {
-	return !group.Private() && slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
+	if group.Private() || group.Removed { // nobody takes a request from a removed member
+		return false
+	}
+	return slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
 		v := r.View()
 		isPending := v.Inside() && v.Room.Waiting.Reason == chat.WaitConsent && !ds.delivered(v)
 		return isPending && group.Authors.Joined(v.Pair.Other) && len(ds.rooms.DevicesOf(v.Pair.Other)) == 0

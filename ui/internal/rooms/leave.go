@@ -30,9 +30,6 @@ func (d *Dialogs) AskLeave(room chat.Room) {
 			act = phrase.Remove
 		}
 		text := roomtext.LeaveText(kit.Lang(), &room, members)
-		if names := roomtext.UndeliveredRequests(d.Rooms(), members); len(names) > 0 && !room.Private() {
-			text += " " + kit.Tr(phrase.LeaveRequest, locale.Args{"Names": kit.Lang().Names(names)})
-		}
 		d.confirmLeave(room, LeaveLabel(&room), text, kit.Tr(act))
 	})
 }
