@@ -402,6 +402,9 @@ func TestOutdatedNamesAndDescriptionsAreMarkedInTheHistory(t *testing.T) {
 		h.offline(func(laptop *rig) { h.set(laptop, 6) })
 		h.set(h.desk, 7)
 		h.laptopReturns()
+		if last := h.bob.state(h.room).Last; last.Change.Overruled {
+			t.Errorf("the list shows the outdated change %+v", last.Change)
+		}
 		h.set(h.desk, 8) // a later change removes no mark
 		marked := 0
 		for _, m := range must(h.bob.Page(t.Context(), chat.PageQuery{Room: h.room}))(t).Messages {

@@ -147,7 +147,7 @@ const (
 	RecoverAbout        = "Do this only if the computers of {{.Names}} are permanently lost, not just offline. Messages are then confirmed without those computers. If they return after all, no message is lost, but the order of some messages may change on them. Poll results may change too."
 	RemovedVoters       = "New messages get no final position, because the order still needs the vote of a computer that is no longer in the conversation: {{.Names}}, unless a member who is away has taken it over."
 	PassedVotes         = "The order needs the vote of a computer that is no longer in the conversation: {{.Former}}. That vote may have passed to another member, which will be known after the return of {{.Names}}."
-	RemovedVotersRepair = "If nobody has, it helps to be online together with that computer. Otherwise whoever began the conversation can repair that in “Conversation info”, under “Advanced”, on the computer where they began it."
+	RemovedVotersRepair = "If that computer does not return, choose “Repair the order” on the computer where the conversation began."
 	RecoverRemovedAbout = "Messages then become final without {{.Names}}. Do this while as many members as possible are online. What was written on that computer is kept if a member already has it. The order of some messages may change for the others, and poll results too."
 	RecoverOldNeeds     = "A computer was restored or moved, or has downloaded this conversation anew. New messages stay unconfirmed, because they are still waiting for its earlier copy."
 	RecoverOldAbout     = "Do this only if the earlier installation will never run again. If it does run, no message is lost, but the order of some messages may change on it. Poll results may change too."

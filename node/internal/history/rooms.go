@@ -104,8 +104,8 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 	return c, err
 }
 
-// lastOf returns the newest message, for the preview in the room list. Deleted messages, name changes and
-// device changes are used only if there is no other recent message.
+// lastOf returns the newest message, for the preview in the room list. Deleted messages, name changes, device changes and
+// changes without effect are used only if there is no other recent message.
 func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Message, err error) {
 	for _, limit := range []int{1, previewScanLimit} {
 		rows, _, _, err := h.host.Store.Page(ctx, r.ID, storage.Query{Limit: limit})
@@ -119,7 +119,8 @@ func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Messa
 			}
 			changesNameOrDevice := m.Kind == chat.KindRenamed || m.Change.OwnDevice
 			isGone := m.Deleted() || m.Disappeared
-			if !changesNameOrDevice && !isGone {
+			isOutdated := m.Kind.SetsValue() && m.Change.Overruled
+			if !changesNameOrDevice && !isGone && !isOutdated {
 				useCurrentName(r.View(), &m, &row)
 				return &m, h.caption(ctx, r, &m)
 			}
