@@ -26,8 +26,8 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 so export it first if you need it. Its data stays on the disk unless you add --delete.
 
 In a terminal, the command asks first if you are the only administrator, if phones are
-connected through this node, or if a member has yet to receive your request for a direct
-conversation. In a script, it never asks.`,
+connected through this node, or if the room is a request for a direct conversation that has not
+arrived. In a script, it never asks.`,
 	}
 	cmd.Flags().BoolVar(&erase, "delete", false, "also delete the room's messages and files from this node")
 	cmd.Flags().BoolVar(&sure, "yes", false, "do not ask for confirmation in a terminal")

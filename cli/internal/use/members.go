@@ -14,6 +14,7 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/internal/locale"
+	"tertulia/internal/locale/words"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/roster"
 )
@@ -156,8 +157,16 @@ func removeCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		stopsOrder := roster.RemovalStopsOrder(ctx, c, room, members, id)
+		before, err := c.Room(ctx, room)
+		if err != nil {
+			return err
+		}
 		if err := c.RemoveMember(ctx, room, id); err != nil {
 			return err
+		}
+		isDevice := len(chat.MembersCalled(members, id)) > 0
+		if names := roster.RequestsEndedByRemoval(&before); len(names) > 0 && isDevice {
+			env.Tell("The waiting requests to join have ended too: "+words.List(names)+".", "They need new invites.")
 		}
 		tellOfUnseenDecisions(env, chat.MembersCalled(members, id))
 		if stopsOrder {

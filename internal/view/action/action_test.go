@@ -192,6 +192,15 @@ func TestRemoveDialogPreselectsRevokingPhoneCodeUnlessApprovalIsOn(t *testing.T)
 	}
 }
 
+func TestRemoveDialogNamesTheRequestsThatEnd(t *testing.T) {
+	r := newRig(t)
+	r.room().Newcomers = []chat.Newcomer{{Name: "Dora"}, {Name: "Kim", Phone: true}}
+	notes := strings.Join(r.follow(r.Remove(r.room(), &r.node.People[1]), nil).Dialog.Notes, " ")
+	if !strings.Contains(notes, "Dora") || strings.Contains(notes, "Kim") {
+		t.Errorf("the notes are %q", notes)
+	}
+}
+
 func TestRemoveDialogWarnsIfTheOrderDependsOnTheAbsentMember(t *testing.T) {
 	r := newRig(t)
 	m := &r.node.People[1]

@@ -42,6 +42,9 @@ func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
 		if slices.ContainsFunc(members, func(m chat.Member) bool { return m.PeerID == peer && m.Admin > 0 }) {
 			d.Notes = append(d.Notes, s.Lang.Tr(phrase.DemoteUndoes, about))
 		}
+		if names := roster.RequestsEndedByRemoval(&now); len(names) > 0 {
+			d.Notes = append(d.Notes, s.Lang.Tr(phrase.RemoveEndsRequests, locale.Args{"Names": markup.VisibleLine(s.Lang.Names(names))}))
+		}
 		if now.Settings.Nearby {
 			d.Fields = append(d.Fields, Field{
 				ID:    "hide",

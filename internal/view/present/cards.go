@@ -37,11 +37,15 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 		previous = snap.Cards
 	}
 	shown.ByID = s.cards.NameAwayVoters(s.feed.members, previous.ByID, reader)
-	if room.UndeliveredChange {
+	warning := phrase.MeetUnsent
+	if isRemoved(room) {
+		warning = phrase.MeetStranded
+	}
+	if room.UndeliveredChange || isRemoved(room) {
 		s.votes.resume(room.ID, s.cards.OwnVotes)
 	}
 	if node, ok := s.node.(informer); ok {
-		shown.ByID = s.votes.mark(ctx, node, room, shown.ByID, s.language().Tr(phrase.MeetUnsent))
+		shown.ByID = s.votes.mark(ctx, node, room, shown.ByID, s.language().Tr(warning))
 	}
 	shown.Docked = slices.Clone(shown.Docked)
 	for i, v := range shown.Docked {

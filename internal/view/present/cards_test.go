@@ -80,6 +80,16 @@ func TestCardWarnsOfAnUnsentVoteFromBeforeARestart(t *testing.T) {
 	}
 }
 
+func TestCardTellsARemovedMemberThatAnUnsentVoteMayNeverCount(t *testing.T) {
+	poll := cardOf(chat.CardPoll, "Shed")
+	poll.OwnVote = "move"
+	_, s, room := cardSession(poll)
+	room.Waiting.Reason = chat.WaitRemoved
+	if notes := s.readCards(t.Context(), room).ByID["Shed"].Notes; !slices.Contains(notes, phrase.MeetStranded) {
+		t.Errorf("the card says %q", notes)
+	}
+}
+
 func TestLateVoteErrorNamesThePoll(t *testing.T) {
 	n, s, room := cardSession(cardOf(chat.CardPoll, "Shed"))
 	var said []string

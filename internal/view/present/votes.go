@@ -39,6 +39,8 @@ type vote struct {
 
 func isVote(d *chat.Draft) bool { return d.Move != nil && d.Move.Do == chat.DoVote }
 
+func isRemoved(room *chat.Room) bool { return room.Waiting.Reason == chat.WaitRemoved }
+
 // add starts tracking a vote that the node has accepted. It calls wake to refresh the cards, now and after
 // voteGrace.
 func (vs *votes) add(d *chat.Draft, id string, wake func()) {
@@ -79,7 +81,7 @@ func (vs *votes) mark(
 		info, err := node.Info(ctx, room.ID, v.id)
 		isDelivered := err == nil && (info.Message.Received != 1 || info.Message.Mailed)
 		// Phones served by this node already see the vote.
-		remoteAudience := roomtext.HasAudience(room) && room.PhonesHere == 0
+		remoteAudience := roomtext.HasAudience(room) && room.PhonesHere == 0 || isRemoved(room)
 		switch {
 		case card.Final, chat.CodeOf(err) == chat.CodeNotFound, isDelivered:
 			vs.byCard.CompareAndDelete(key, v)

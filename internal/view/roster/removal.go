@@ -37,3 +37,14 @@ func RemovalStopsOrder(ctx context.Context, node StatusSource, room string, memb
 	}
 	return lost > 0 && 2*lost >= len(voters)
 }
+
+// RequestsEndedByRemoval returns the names of the newcomers whose requests end if a member is removed, because that revokes
+// their invites. Phone users need no invite.
+func RequestsEndedByRemoval(r *chat.Room) (names []string) {
+	for _, newcomer := range r.Newcomers {
+		if !newcomer.Phone {
+			names = append(names, newcomer.Name)
+		}
+	}
+	return names
+}
