@@ -3,6 +3,7 @@ package erasure
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
@@ -43,8 +44,7 @@ func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []storage.Row) (waits bool, err error) {
 	var texts []storage.Row
 	released := make(ordering.Released)
-	// The room's view may be older than the deletions.
-	overruled, err := replica.Inspect(ctx, r, func(c *core.Core) []ordering.EntryID { return c.Graph().Overruled() })
+	overruled, err := overruledAmong(ctx, r, deletions)
 	if err != nil {
 		return false, err
 	}
@@ -83,6 +83,15 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 		defer x.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
 	}
 	return waits, x.Forget(ctx, texts)
+}
+
+// overruledAmong returns the room's overruled decisions, or none if no deletion is an administrator's. It asks the graph,
+// because the room's view may be older than the deletions.
+func overruledAmong(ctx context.Context, r *replica.Room, deletions []storage.Row) ([]ordering.EntryID, error) {
+	if !slices.ContainsFunc(deletions, func(d storage.Row) bool { return d.Deed == ordering.Delete }) {
+		return nil, nil
+	}
+	return replica.Inspect(ctx, r, func(c *core.Core) []ordering.EntryID { return c.Graph().Overruled() })
 }
 
 // anticipate does what need not wait until a deletion is final, which can take months without a majority. The message is
