@@ -231,6 +231,9 @@ func TestDeletingAGroupWaitsUntilARequestToOneOfItsMembersHasArrived(t *testing.
 			if err := dan.DeleteRoom(t.Context(), lobby, false); chat.CodeOf(err) != chat.CodeConflict {
 				t.Fatalf("the deletion is not postponed: %v", err)
 			}
+			if dan.state(direct).Waiting.Removed {
+				t.Error("the request is said to be stranded")
+			}
 		})
 		switchOn(nodes[0], cid, dan)
 		time.Sleep(meetingTime)

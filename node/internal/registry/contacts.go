@@ -181,16 +181,17 @@ func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]bool {
 	return unlinked
 }
 
-// MayShareRoomWith reports whether this device and a device of p are both members of a room, or the members of one of a linked
-// device's rooms are not known here yet.
+// MayShareRoomWith reports whether p is a member of a room that this device is in or has only left, or the members of one of
+// a linked device's rooms are not known here yet.
 func (g *Registry) MayShareRoomWith(p ordering.PersonKey) bool {
 	for _, r := range g.All() {
 		v := r.View()
 		if v.Unknown && v.Room.State == chat.Joining {
 			return true
 		}
+		hasOnlyLeft := v.IsLeft() && !v.Removed && !v.Private()
 		for d := range v.Member {
-			if v.Inside() && v.Authors.IsOwnDevice(d, p) {
+			if (v.Inside() || hasOnlyLeft) && v.Authors.IsOwnDevice(d, p) {
 				return true
 			}
 		}
