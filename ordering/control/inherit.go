@@ -57,6 +57,9 @@ func (l *Log) Inherited() bool {
 	return slices.ContainsFunc(l.conf.Warrants, func(w VoterCertificate) bool { return w.By == bridge })
 }
 
+// FollowsTakeover reports whether term is so far above earlier that an inheritance or a recovery must lie between them.
+func FollowsTakeover(earlier, term uint64) bool { return term > earlier+recoverTerms/2 }
+
 // ConflictsWith reports whether a peer must have committed another record than this log, given the peer's commit index
 // and the term of its last record.
 func (l *Log) ConflictsWith(commit, lastTerm uint64) bool {

@@ -120,7 +120,8 @@ func (f *finality) awaitsLostEntries() bool {
 	return f.awaitsEntries() && !f.install.busy && !slices.ContainsFunc(f.peers.all(), f.maySupplyEntries)
 }
 
-// maySupplyEntries reports whether p may have entries that this replica lacks, or has applied more records.
+// maySupplyEntries reports whether p may have entries that this replica lacks, or has applied more records. The records
+// of the other side of a split do not count, because they cannot continue this replica's list.
 func (f *finality) maySupplyEntries(p *peer) bool {
 	if !f.isReplica(p.device) || p.health.Suspected {
 		return false
@@ -131,7 +132,7 @@ func (f *finality) maySupplyEntries(p *peer) bool {
 	}
 	hasLaterEpoch := s.Epoch > f.list.Epoch().N
 	hasLaterBatch := !f.isLamport() && s.FinalIndex > f.list.Index()
-	return (hasLaterEpoch || hasLaterBatch) && f.orderMatters(s)
+	return (hasLaterEpoch || hasLaterBatch) && f.orderMatters(s) && !f.isOnOtherSide(s.Origin)
 }
 
 // learnFounders re-checks the voter certificates of connected peers, because the entry that authorized a

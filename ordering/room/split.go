@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tertulia/ordering"
+	"tertulia/ordering/control"
 )
 
 // The control log splits if the only voter is restored from a backup, and goes on before it meets a member that
@@ -36,13 +37,33 @@ func (l *ledger) isOnOtherSide(v ordering.Origin) bool {
 	return differs || hasOtherRecords || s.Diverged
 }
 
+// followsRivalLeader reports whether a replica has a leader after a takeover that this replica's log lacks, while this log has
+// a leader too. The side with the lower terms has no other sign of a split as long as both orders are the same.
+func (l *ledger) followsRivalLeader(v ordering.Origin) bool {
+	s := l.peers.statusOf(v)
+	isLed := s != nil && s.Leader != ordering.Origin{}
+	return isLed && control.FollowsTakeover(l.status.LastTerm, s.LastTerm) && l.hasLeaderWithoutTakeover()
+}
+
+// hasLeaderWithoutTakeover reports whether this replica or a connected one leads, in a term that continues this log.
+func (l *ledger) hasLeaderWithoutTakeover() bool {
+	continuesLog := func(term uint64) bool { return !control.FollowsTakeover(l.status.LastTerm, term) }
+	if l.status.Leading {
+		return continuesLog(l.status.Term)
+	}
+	return slices.ContainsFunc(l.peers.instances(), func(v ordering.Origin) bool {
+		s := l.peers.statusOf(v)
+		return s != nil && s.Leader == v && l.status.Conf.Seats(v) && continuesLog(s.Term)
+	})
+}
+
 // otherSide returns the connected replicas on the other side of a split. A mailbox counts only if it has a seat or is a
 // designated voter, because nobody else depends on its order.
 func (l *ledger) otherSide() (others []ordering.Origin) {
 	for _, o := range l.peers.instances() {
 		settles := l.status.Conf.Seats(o) || slices.Contains(l.graph.Settlers(), o.Device)
 		orderMatters := l.graph.IsMember(o.Device) || l.graph.Keeps(o.Device) && settles
-		if orderMatters && l.isOnOtherSide(o) {
+		if orderMatters && (l.isOnOtherSide(o) || l.followsRivalLeader(o)) {
 			others = append(others, o)
 		}
 	}

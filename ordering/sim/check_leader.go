@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"tertulia/ordering"
+	"tertulia/ordering/control"
 )
 
 const (
@@ -157,7 +158,7 @@ func (w *World) checkReplaced(n *node, term uint64) {
 	w.canon.leadership = leadership{leader: n, term: term, since: -1}
 	old := previous.leader
 	since := previous.since
-	if old == nil || old == n {
+	if old == nil || old == n || control.FollowsTakeover(previous.term, term) { // the recovery of a split replaces a steady leader
 		return
 	}
 	hadSteadyQuorum := since >= 0 && w.now-max(since, old.stuckUntil()) >= w.withReplyLag(steadyAfter)

@@ -103,6 +103,13 @@ var patches = []struct {
 		scene: "l03_stalled_ack",
 	},
 	{
+		bug:   "P11: only the side with the higher terms sees a split",
+		file:  "room/split.go",
+		right: "|| l.followsRivalLeader(o)",
+		wrong: "",
+		scene: "p11_split_seen_from_the_older_side",
+	},
+	{
 		bug:   "P11: only different order hashes show a split",
 		file:  "room/split.go",
 		right: "hasOtherRecords := s.LastTerm > 0",

@@ -319,10 +319,14 @@ func (s *script) recover(args []string) error {
 }
 
 // doomed implements "doomed n2,n4". It marks a partition whose order a recovery will discard. Its nodes are
-// checked against a separate history until each restarts as a new instance.
+// checked against a separate history until each restarts as a new instance. If the last node is doomed already, the others
+// join its partition.
 func (s *script) doomed(args []string) error {
 	list, err := s.nodeList(strings.Join(args, ","))
 	side := s.w.canon.branch()
+	if len(list) > 0 && list[len(list)-1].doomed != nil {
+		side = list[len(list)-1].doomed
+	}
 	for _, n := range list {
 		n.doomed = side
 	}
