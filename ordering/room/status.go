@@ -45,7 +45,21 @@ type sentStatus struct {
 func (st *statusExchange) of(to ordering.Origin) ordering.ReplicaStatus {
 	s := st.own()
 	s.Seen = st.seen(to, st.peers.knownOf(to))
-	return st.withoutSeatForStranger(s, to.Device)
+	return st.withoutSeatForStranger(st.withContradiction(s, to), to.Device)
+}
+
+// withContradiction puts our order hash for the last index of v into a status for v, if v's hash differs and our log has a
+// recovery. v cannot compare its list with a longer one, and would not notice that the recovery has replaced it (P11).
+func (st *statusExchange) withContradiction(s ordering.ReplicaStatus, v ordering.Origin) ordering.ReplicaStatus {
+	theirs := st.peers.statusOf(v)
+	if theirs == nil || st.finality == nil || theirs.FinalIndex >= s.FinalIndex {
+		return s
+	}
+	own, kept := st.finality.list.HashAt(theirs.FinalIndex)
+	if theirs.FinalIndex > 0 && kept && own != theirs.OrderHash && st.finality.log.HasRecovery() {
+		s.CheckIndex, s.CheckHash = theirs.FinalIndex, own
+	}
+	return s
 }
 
 // withoutSeatForStranger removes the proof of our seat from a status for a device whose Admit has not arrived yet. The
@@ -325,7 +339,7 @@ func (st *statusExchange) dueAt(p *peer, now ordering.ReplicaStatus) time.Time {
 		return time.Time{}
 	}
 	now.Seen = st.seen(last.Seen.Origin, st.peers.knownOf(last.Seen.Origin))
-	now = st.withoutSeatForStranger(now, p.device)
+	now = st.withoutSeatForStranger(st.withContradiction(now, last.Seen.Origin), p.device)
 	now.Attested = last.Attested // not worth a status, since the sender of an attestation remembers it
 	isWithDigest := p.digest.Equal(st.now)
 	stillFollows := namesOtherLeader(&last) && now.Leader != st.cfg.Self

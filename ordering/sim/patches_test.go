@@ -110,6 +110,13 @@ var patches = []struct {
 		scene: "p11_split_seen_from_the_older_side",
 	},
 	{
+		bug:   "P11: a replica with a shorter list is not shown that its order differs",
+		file:  "room/status.go",
+		right: "own != theirs.OrderHash &&",
+		wrong: "own != theirs.OrderHash && false &&",
+		scene: "p11_shorter_list_gets_a_snapshot",
+	},
+	{
 		bug:   "P11: only different order hashes show a split",
 		file:  "room/split.go",
 		right: "hasOtherRecords := s.LastTerm > 0",
