@@ -149,6 +149,9 @@ const (
 	// WarnInviteEnded means that the newest invite that this device has made no longer works, because another device of
 	// Members, who had been removed before, was removed too. It is reported for a week, or until the next invite.
 	WarnInviteEnded WarningKind = "invite-ended"
+	// WarnReordered means that a recovery on another device has replaced this device's final order, so that positions and
+	// results may have changed. It is reported for a day.
+	WarnReordered WarningKind = "reordered"
 )
 
 // WarningKinds lists all kinds.
@@ -198,4 +201,5 @@ var WarningKinds = []WarningKind{
 	WarnUninvited,
 	WarnLateRefusal,
 	WarnInviteEnded,
+	WarnReordered,
 }

@@ -212,6 +212,16 @@ func TestPollIsCountedAgainWhenARecoveryReplacesTheOrder(t *testing.T) {
 		switchOn(ana)
 		time.Sleep(2 * time.Minute)
 		bob.untilResult(id, 1, 0)
+		bob.wantWarningInView(chat.WarnReordered)
+		if _, isWarned := ana.warned(chat.WarnReordered); isWarned {
+			t.Error("the member whose order was kept is warned")
+		}
+		switchOff(ana, bob)
+		time.Sleep(25 * time.Hour)
+		switchOn(bob)
+		if _, isWarned := bob.warned(chat.WarnReordered); isWarned {
+			t.Error("the warning lasts for more than a day")
+		}
 	})
 }
 

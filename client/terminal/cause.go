@@ -19,6 +19,7 @@ var warningsWithoutDelay = []chat.WarningKind{
 	chat.WarnUninvited,
 	chat.WarnLateRefusal,
 	chat.WarnInviteEnded,
+	chat.WarnReordered,
 	chat.WarnGuestOutOfReach,
 	chat.WarnNeedsMailbox,
 }

@@ -13,7 +13,7 @@ import (
 // WarningWords returns the English text of a warning, and a hint on how to resolve it.
 func WarningWords(w chat.Warning) (message, hint string) {
 	switch w.Kind {
-	case chat.WarnOrder, chat.WarnMajority, chat.WarnSplit, chat.WarnOldVoter, chat.WarnBehind, chat.WarnStalled:
+	case chat.WarnOrder, chat.WarnMajority, chat.WarnSplit, chat.WarnOldVoter, chat.WarnBehind, chat.WarnStalled, chat.WarnReordered:
 		return orderWarning(w)
 	case chat.WarnDisk, chat.WarnDiskLow, chat.WarnClock, chat.WarnTwin:
 		return computerWarning(w)
@@ -61,6 +61,9 @@ func orderWarning(w chat.Warning) (message, hint string) {
 			return words.PassedVotes(w.Former, w.Members), "People can keep sending messages."
 		}
 		return words.AwaitedVoters(w.Members, w.Enough), majorityHint(w)
+	case chat.WarnReordered:
+		return "The order was recovered on another computer, and has replaced the one on this node.",
+			"No message was lost, but positions and poll results that were final here may have changed."
 	case chat.WarnSplit:
 		return splitWarning(w)
 	case chat.WarnOldVoter:

@@ -169,25 +169,26 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 	case undelivered && v.Internet == chat.InternetBlocked:
 		banner = sentences(lang, phrase.BarrierBlocked, phrase.RemedyMoveHere)
 	}
-	return withLostMessages(lang, withStrays(lang, banner, v.Warnings, r), v.Warnings, r.ID), closed
+	return withLostMessages(lang, withConflicts(lang, banner, v.Warnings, r), v.Warnings, r.ID), closed
 }
 
-var strayPhrases = map[chat.WarningKind]string{
+var conflictPhrases = map[chat.WarningKind]string{
 	chat.WarnStray:        phrase.StrayJoined,
 	chat.WarnReinstated:   phrase.Reinstated,
 	chat.WarnRemovedAgain: phrase.RemovedAgain,
 	chat.WarnUninvited:    phrase.Uninvited,
 	chat.WarnLateRefusal:  phrase.LateRefusal,
 	chat.WarnInviteEnded:  phrase.InviteEnded,
+	chat.WarnReordered:    phrase.Reordered,
 }
 
-// withStrays adds a line to the banner if the room has somebody who should perhaps not be there, and the user can change that.
-func withStrays(lang locale.Language, banner string, warnings []chat.Warning, r *chat.Room) string {
+// withConflicts adds a line to the banner for each conflict between computers that affects the user, or that the user can resolve.
+func withConflicts(lang locale.Language, banner string, warnings []chat.Warning, r *chat.Room) string {
 	for _, w := range warnings {
 		needsInvite := w.Kind == chat.WarnUninvited || w.Kind == chat.WarnInviteEnded
 		mayInvite := needsInvite && MayInvite(r)
-		canAct := r.Admin || mayInvite || w.Kind == chat.WarnLateRefusal
-		if text := strayPhrases[w.Kind]; text != "" && w.RoomID == r.ID && canAct {
+		concernsUser := r.Admin || mayInvite || w.Kind == chat.WarnLateRefusal || w.Kind == chat.WarnReordered
+		if text := conflictPhrases[w.Kind]; text != "" && w.RoomID == r.ID && concernsUser {
 			banner += "\n" + lang.Tr(text, locale.Args{"Names": markup.VisibleLine(lang.Names(w.Members))})
 		}
 	}

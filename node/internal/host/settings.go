@@ -38,6 +38,7 @@ const (
 
 	SettingAttestations = "attestations/" // + room id: the attestations that this node forwards
 	SettingRejection    = "rejection/"    // + room id: the member that does not accept this device's admission, and why
+	SettingReordered    = "reordered/"    // + room id: when a recovery last replaced the order here, in Unix milliseconds
 	SettingIntactChain  = "intact-chain/" // + room id + "/" + origin tag: set if a recovery has made that instance start over
 	SettingAwaited      = "awaited/"      // + room id + "/" + device in hex: the disappearing messages whose files it waits for
 	SettingHolders      = "holders/"      // + file id: the keys of the devices that have confirmed a complete copy, concatenated

@@ -70,6 +70,9 @@ func (r *Room) load(ctx context.Context) error {
 	if err := r.strangers.loadRejection(ctx); err != nil {
 		return err
 	}
+	if err := r.loadReorderedAt(ctx); err != nil {
+		return err
+	}
 	if err := r.joining.loadRefusal(ctx, r.Host.Now()); err != nil {
 		return err
 	}

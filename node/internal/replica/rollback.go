@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"tertulia/chat"
@@ -44,6 +45,7 @@ func (r *Room) handleRollback(byRecovery bool) {
 	put[host.SettingAttestations+r.ID.String()] = nil // they may be of the order that is being given up
 	if byRecovery {
 		put[r.orphans.intactSetting(r.self)] = []byte{1}
+		put[host.SettingReordered+r.ID.String()] = strconv.AppendInt(nil, r.Host.Now().UnixMilli(), 10)
 	}
 	m := r.meta
 	m.State = string(chat.Joining)
@@ -84,6 +86,15 @@ func (r *Room) handleRollback(byRecovery bool) {
 	r.Host.Go(r.joining.AskToJoin)
 	r.orphans.salvage()
 	r.joining.emitState()
+}
+
+// loadReorderedAt reads when a recovery last replaced this replica's order.
+func (r *Room) loadReorderedAt(ctx context.Context) error {
+	stored, err := r.Host.Store.Get(ctx, host.SettingReordered+r.ID.String())
+	if ms, invalid := strconv.ParseInt(string(stored), 10, 64); invalid == nil {
+		r.reorderedAt = time.UnixMilli(ms)
+	}
+	return err
 }
 
 // setAside replaces the room's data with w. If undoesLeave is set, the leave becomes pending in the same commit.

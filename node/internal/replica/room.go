@@ -107,7 +107,8 @@ type shared struct {
 	self    ordering.Origin    // this device's origin in the room
 	removal ordering.Ref       // this device's removal, as pushed by a member (see learnRemoval)
 
-	requestKept bool // a member or a mailbox has stored this device's request to join (keptrequest.go)
+	reorderedAt time.Time // when a recovery last replaced this replica's order, or zero (rollback.go)
+	requestKept bool      // a member or a mailbox has stored this device's request to join (keptrequest.go)
 }
 
 // peerSessions maps each peer that shares the room to its connection session. Several components hold the same

@@ -88,6 +88,7 @@ func (vs *views) publish() {
 	}
 	v.Isolated = vs.isIsolated()
 	v.Unlinked = &vs.Host.Unlinked
+	v.ReorderedAt = vs.state.reorderedAt
 	v.RequestKept = vs.state.requestKept
 	v.Leaving = vs.leaving.isHidden()
 	v.Remover = vs.state.removedBy()

@@ -16,9 +16,10 @@ import (
 const (
 	conflictTTL    = 30 * 24 * time.Hour
 	lateRefusalTTL = 7 * 24 * time.Hour
+	reorderedTTL   = 24 * time.Hour
 )
 
-// conflictWarnings returns the warnings about people who are in a room, or out of it, because decisions on different computers have
+// conflictWarnings returns the warnings about what has changed in a room because decisions on different computers have
 // contradicted each other. A former member gets none, because it can do nothing about them.
 func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all []chat.Warning) {
 	if !v.Self {
@@ -37,6 +38,9 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 		owner, _ := v.OwnerOf(v.LostInvite.Removed)
 		removed := v.PersonOf(owner.Person, owner.Name)
 		add(chat.WarnInviteEnded, removed.Called())
+	}
+	if rp.host.Since(v.ReorderedAt) < reorderedTTL {
+		all = append(all, chat.Warning{Kind: chat.WarnReordered, Room: v.Meta.Name, RoomID: v.Room.ID})
 	}
 	if rp.hasLateRefusal(v) {
 		add(chat.WarnLateRefusal, v.Room.With.Called())
