@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/ordering"
 	"tertulia/node/internal/devices"
+	"tertulia/ordering"
 )
 
 // bobWithLaptopOff returns Ana, and Bob's two devices, of which the laptop is stopped.
