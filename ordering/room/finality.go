@@ -28,7 +28,7 @@ type finality struct {
 
 	attestations *attestations
 
-	removedAdopted bool // the graph has no entry of a removed device that nothing links to
+	removedAdopted bool // the graph has no entry of a former member that needs a link
 
 	electDue    bool            // the election's input has changed
 	feedDue     bool            // an observer may lack committed records

@@ -132,7 +132,9 @@ func (f *finality) maySupplyEntries(p *peer) bool {
 	}
 	hasLaterEpoch := s.Epoch > f.list.Epoch().N
 	hasLaterBatch := !f.isLamport() && s.FinalIndex > f.list.Index()
-	return (hasLaterEpoch || hasLaterBatch) && f.orderMatters(s) && !f.isOnOtherSide(s.Origin)
+	isAhead := hasLaterEpoch || hasLaterBatch
+	continuesList := f.orderMatters(s) && !f.isOnOtherSide(s.Origin)
+	return isAhead && continuesList
 }
 
 // learnFounders re-checks the voter certificates of connected peers, because the entry that authorized a

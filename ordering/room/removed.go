@@ -6,8 +6,8 @@ import (
 	"tertulia/ordering"
 )
 
-// adoptRemoved writes an empty entry if the graph has an entry of a removed device that nothing links to. This replica
-// accepted that entry before it knew of the removal, and the other members accept it only through such a link (H6).
+// adoptRemoved writes an empty entry if the graph has an entry of a former member that nothing links to. This replica
+// accepted that entry before it knew of the removal or the Leave, and the other members accept it only through such a link (H6).
 //
 // An Admit by a removed device needs a link even if it is final, or the admitted device links to it. A member that lacks the
 // Admit takes neither entries nor, if that device leads, the final order from that device.
@@ -17,15 +17,21 @@ func (f *finality) adoptRemoved() {
 		return
 	}
 	f.removedAdopted = true
-	isOfRemoved := func(head ordering.Ref) bool {
-		isFinal := head.Seq <= f.list.Emitted()[head.Origin] // the final order names it, which is as good as a link
-		if isFinal || f.graph.IsMember(head.Origin.Device) {
-			return false
-		}
-		_, removed := f.graph.Removal(head.Origin.Device)
-		return removed
-	}
-	if slices.ContainsFunc(f.graph.Next(f.cfg.Self).Deps, isOfRemoved) || f.graph.HasUnlinkedAdmit(f.cfg.Self) {
+	if slices.ContainsFunc(f.graph.Next(f.cfg.Self).Deps, f.needsLink) || f.graph.HasUnlinkedAdmit(f.cfg.Self) {
 		f.writeEmpty()
 	}
+}
+
+// needsLink reports whether other members may refuse a head of the graph because its author is no longer a member.
+// A Leave depends on all that its own instance wrote, but not on the entries that a restored device has lost.
+func (f *finality) needsLink(head ordering.Ref) bool {
+	author := head.Origin.Device
+	isFinal := head.Seq <= f.list.Emitted()[head.Origin] // the final order names it, which is as good as a link
+	if isFinal || f.graph.IsMember(author) {
+		return false
+	}
+	_, removed := f.graph.Removal(author)
+	isOtherInstance := func(o ordering.Origin) bool { return o.Device == author && o != head.Origin }
+	wasRestored := slices.ContainsFunc(f.graph.Have().Origins(), isOtherInstance)
+	return removed || wasRestored
 }

@@ -53,7 +53,8 @@ func (l *ledger) hasLeaderWithoutTakeover() bool {
 	}
 	return slices.ContainsFunc(l.peers.instances(), func(v ordering.Origin) bool {
 		s := l.peers.statusOf(v)
-		return s != nil && s.Leader == v && l.status.Conf.Seats(v) && continuesLog(s.Term)
+		isLeadingVoter := s != nil && s.Leader == v && l.status.Conf.Seats(v)
+		return isLeadingVoter && continuesLog(s.Term)
 	})
 }
 

@@ -54,6 +54,13 @@ var patches = []struct {
 		scene: "h06_guest_without_majority",
 	},
 	{
+		bug:   "H6: the Leave of a restored device covers all its entries",
+		file:  "room/removed.go",
+		right: "return removed || wasRestored",
+		wrong: "return removed || wasRestored && false",
+		scene: "h06_restored_leaver",
+	},
+	{
 		bug:   "H6: a newcomer holds back what its admitter has accepted",
 		file:  "dag/dag.go",
 		right: "return g.have[o] < g.admitter[o]",
