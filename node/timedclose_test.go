@@ -159,6 +159,34 @@ func TestATimedCloseWithMostPeopleOnlineWaitsOnlyForVotesThatCouldTurnIt(t *test
 	}
 }
 
+func TestALongPollWaitsForAnAbsentVoterWhoCouldTurnItByChangingTheVote(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid", "Dan")
+		ana, cid, dan := all[0], all[2], all[3]
+		spec := lunch()
+		spec.Until = time.Now().Add(48 * time.Hour)
+		id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
+		time.Sleep(meetingTime)
+		for _, r := range all {
+			choice := 1
+			if r == cid {
+				choice = 2
+			}
+			r.succeeds(r.move(id, chat.Move{Do: chat.DoVote, Choices: []int{choice}}))
+		}
+		time.Sleep(meetingTime)
+		switchOff(all...)
+		dan.workAlone(func() { dan.succeeds(dan.move(id, chat.Move{Do: chat.DoVote, Choices: []int{2}})) })
+		time.Sleep(48 * time.Hour)
+		switchOn(all[:3]...)
+		time.Sleep(time.Minute)
+		switchOn(dan)
+		time.Sleep(meetingTime)
+		ana.untilResult(id, 2, 2)
+	})
+}
+
 func TestATimedCloseWaitsForTheThirdOfThreePeople(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

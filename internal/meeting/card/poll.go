@@ -163,26 +163,32 @@ func (p *poll) count(choices []int, sign int) {
 	}
 }
 
-// MayTurn reports whether the outcome of a poll could change if those of the given people who have not voted did so. That
-// is assumed for any eligible voter of a decision, and never for a quiz.
-func (b *Board) MayTurn(people []ordering.PersonKey) bool {
+// MayTurn reports whether new votes by the given people could change the outcome of a poll. That is assumed for any eligible
+// voter of a decision, and never for a quiz. Those who have voted already count only if mayRevote is true.
+func (b *Board) MayTurn(people []ordering.PersonKey, mayRevote bool) bool {
 	p, isPoll := b.rules.(*poll)
 	if !isPoll || len(p.Answer) > 0 {
 		return false
 	}
-	outstanding := 0
+	counts := slices.Sorted(slices.Values(p.counts))
+	most, second := counts[len(counts)-1], counts[len(counts)-2]
+	leader := slices.Index(p.counts, most) + 1
+	swing := 0 // by how much the lead can shrink
 	for _, person := range people {
+		choices := p.ballots[person].choices
 		isEligible := p.listed == nil || p.listed[person]
-		if isEligible && len(p.ballots[person].choices) == 0 {
-			outstanding++
+		if !isEligible || len(choices) > 0 && !mayRevote {
+			continue
+		}
+		swing++
+		if slices.Contains(choices, leader) {
+			swing++
 		}
 	}
-	if outstanding == 0 {
+	if swing == 0 {
 		return false
 	}
-	counts := slices.Sorted(slices.Values(p.counts))
-	lead := counts[len(counts)-1] - counts[len(counts)-2]
-	return p.listed != nil || lead <= outstanding
+	return p.listed != nil || most-second <= swing
 }
 
 func (p *poll) show(c *chat.Card, to *Reader) {

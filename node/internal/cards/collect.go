@@ -136,7 +136,7 @@ func (c *collection) awaitsAbsentVoters(v *roomview.View, b *board, now time.Tim
 		return false
 	}
 	if areMostHere := len(present) > 2 && len(present) > absent; areMostHere {
-		return b.MayTurn(c.possibleVoters(v))
+		return b.MayTurn(c.possibleVoters(v), !c.isLive())
 	}
 	return len(c.unheardMembers(v)) > 0
 }
