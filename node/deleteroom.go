@@ -65,7 +65,7 @@ func whyPostponed(v *roomview.View) *chat.Error {
 	}
 	if !v.StillNeeded() {
 		return chat.Errorf(chat.CodeConflict,
-			"“%s” will be deleted once your request for a direct conversation has reached one of its members.", v.Meta.Name)
+			"“%s” will be deleted once your request for a direct conversation with one of its members is known to have arrived.", v.Meta.Name)
 	}
 	return chat.Errorf(chat.CodeConflict,
 		"The room “%s” will be deleted once the other members have learnt that you left. "+

@@ -23,7 +23,7 @@ const (
 
 // What the removal of a person means for open cards.
 const (
-	RemovalBallot = "A vote is open. This person’s ballot still counts if it reaches a member who does not know of the removal yet, or has done so already. It may count even if you close the vote first."
+	RemovalBallot = "A vote is open. This person’s ballot counts if any member receives it before learning of the removal. It may count even if you close the vote first."
 	RemovalHand   = "A removed person is taken off the list of speakers."
 )
 

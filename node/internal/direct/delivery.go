@@ -102,7 +102,7 @@ func (ds *Conversations) Addressees(r *replica.Room) map[ordering.DeviceKey]stri
 	return ds.rooms.LastDevicesOf(v.Pair.Other)
 }
 
-// NeedsGroup reports whether a request that has not arrived yet can reach its recipient only through a group that was left.
+// NeedsGroup reports whether a request that is not known to have arrived can reach its recipient only through a group that was left.
 func (ds *Conversations) NeedsGroup(group *roomview.View) bool {
 	if group.Private() || group.Removed { // nobody takes a request from a removed member
 		return false
