@@ -61,6 +61,13 @@ var patches = []struct {
 		scene: "h06_restored_leaver",
 	},
 	{
+		bug:   "P11: a recovery waits for the records of the other side of a split",
+		file:  "room/recover.go",
+		right: "f.orderMatters(s) && !f.isOnOtherSide(s.Origin)",
+		wrong: "f.orderMatters(s)",
+		scene: "p11_lost_entries_in_a_split",
+	},
+	{
 		bug:   "H6: a newcomer holds back what its admitter has accepted",
 		file:  "dag/dag.go",
 		right: "return g.have[o] < g.admitter[o]",
