@@ -176,6 +176,23 @@ func TestDamagedFileWarningHoldsBackWholeUploadBatch(t *testing.T) {
 	s.WaitForCalls(n, "add file", "add file whole false", "add file cut false")
 }
 
+func TestCaptionIsSavedAsADraftUntilItsFileIsSent(t *testing.T) {
+	_, s := inGallery(t, 3, nil, nil)
+	var kept State
+	s.win.session.source.KeepState = func(s State) { kept = s }
+	isSaved := func() bool { return kept.Rooms[kept.Room].Draft == "look" }
+	test.Type(s.win.room.Editor.Field, "look")
+	s.win.uploads.AttachPaths([]string{tempFile(t, "cut")})
+	s.untilAttached(1)
+	s.Press(phrase.Send)
+	held := s.untilPlaceholder("cut", isNotSent)
+	s.Until("the caption is saved", isSaved)
+	s.win.room.List.OnFile(held)
+	s.untilAttached(1)
+	s.Press(phrase.Send)
+	s.Until("the caption is no draft any more", func() bool { return !isSaved() && len(s.win.session.files.Rooms()) == 0 })
+}
+
 // clickFile clicks on the file of a message in view.
 func (s *stage) clickFile(id string) {
 	l := s.win.room.List

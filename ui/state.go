@@ -73,6 +73,9 @@ func (w *Window) saveState() {
 	w.keepPlace()
 	s := w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Unsent())
 	s.ListWidth = w.panes.width
+	if captions := w.session.files.Captions(); len(captions) > 0 { // the queue does not survive a shutdown
+		s = withUnsent(&s, captions)
+	}
 	if isSameState(&s, w.session.saved.Load()) {
 		return
 	}

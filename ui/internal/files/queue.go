@@ -114,6 +114,16 @@ func (q *Queue) Rooms() (rooms []string) {
 	return rooms
 }
 
+// Captions returns the captions of the unsent files.
+func (q *Queue) Captions() (captions []chat.Draft) {
+	for _, b := range q.batches {
+		if b.Draft.Text != "" {
+			captions = append(captions, b.Draft)
+		}
+	}
+	return captions
+}
+
 // Click handles a click on the placeholder with the given ID. It cancels a file that is being sent. If the file's
 // batch is paused, it takes the batch out of the queue and returns it for review.
 func (q *Queue) Click(id string) (paused *Batch) {
