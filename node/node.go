@@ -260,6 +260,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		OnDeletion:     n.eraser.Wake,
 		OnAgreed:       n.cache.FetchWaiting,
 		OnPeersChanged: n.cache.OnPeersChanged,
+		OnMarks:        func(r *replica.Room) { n.courier.MarksChanged(r) },
 		OwesFiles:      n.cache.Deliveries.Owes,
 		OnCommit: func(r *replica.Room, w *storage.Write) {
 			n.cache.OnCommit(r, w)

@@ -49,6 +49,7 @@ const (
 	SettingMailboxLimits = "mailbox/limits"  // chat.MailboxLimits as JSON
 	SettingMailboxRoom   = "mailbox/room/"   // + room id: this mailbox's record of the room, as JSON
 	SettingMailboxFile   = "mailbox/file/"   // + room id + "/" + file id: a file that members have offered, as JSON
+	SettingMailboxMarks  = "mailbox/marks/"  // + room id + "/" + device in hex: the encrypted read marks that it has left
 	SettingLetter        = "mailbox/letter/" // + sender and recipient keys in hex: a sync message between linked devices
 	SettingLetterDate    = "mailbox/dated/"  // + sender and recipient keys in hex: when that message was stored
 	SettingReleased      = "released/"       // + room id + "/" + mailbox in hex: how far deletions have been sent to it, as JSON

@@ -35,7 +35,7 @@ const (
 
 // Uploader sends mailboxes the information that they cannot read from encrypted entries: which files messages
 // refer to (M7), and the releases that allow erasing deleted messages (M8). It also queries whether they are
-// full (M9).
+// full (M9), and exchanges read marks through them (M15).
 type Uploader struct {
 	host   *host.Host
 	rooms  *registry.Registry
@@ -60,6 +60,8 @@ type route struct {
 	last    atomic.Pointer[ordering.EntryID] // the newest line written by this device
 	unfinal atomic.Bool                      // a deletion is not final yet
 	ask     atomic.Bool                      // the next sync must query free space, even without files
+
+	marksDue wake.Signal // triggers a round of the markExchange
 
 	// Only the route's goroutine uses the remaining fields.
 	since   int64                     // last value of mailbox.Offered.Since
@@ -110,6 +112,7 @@ func (c *Uploader) Run(ctx context.Context) error {
 		}
 		for id, routes := range now {
 			for _, t := range routes {
+				t.marksDue.Wake() // a member may have gone, or a key may have arrived
 				if !slices.Contains(before[id], t) {
 					t.due.Wake() // only after publishing the route, so no commit is missed
 				}
@@ -143,10 +146,12 @@ func (c *Uploader) connect(ctx context.Context, r *replica.Room) (routes []*rout
 			end:      end,
 			due:      wake.New(),
 			wrote:    wake.New(),
+			marksDue: wake.New(),
 		}
 		t.forget()
 		routes = append(routes, t)
 		c.host.Go(func(context.Context) { t.run(open) })
+		c.host.Go(func(context.Context) { t.exchangeMarks(open) })
 	}
 	return routes
 }

@@ -51,6 +51,17 @@ func (p *Book) Messages(
 	return append(all, ordering.Ephemerals(list, true)...), more
 }
 
+// Select returns the recorded receipts that keep accepts, as messages. Those of phone users come last.
+func (p *Book) Select(keep func(*ordering.Receipt) bool) []*ordering.Ephemeral {
+	byPhone := make(map[bool][]ordering.Receipt)
+	for _, r := range p.Receipts {
+		if keep(&r.Receipt) {
+			byPhone[r.phone] = append(byPhone[r.phone], r.Receipt)
+		}
+	}
+	return append(ordering.Ephemerals(byPhone[false], false), ordering.Ephemerals(byPhone[true], true)...)
+}
+
 // phonesAfter returns the phone users' receipts recorded after version, oldest first.
 func (p *Book) phonesAfter(version uint64) []receipt {
 	phones := p.recorded[quota{phone: true}] + p.recorded[quota{phone: true, entries: true}]

@@ -26,6 +26,8 @@ type Env struct {
 
 	// OnPeersChanged, if set, is called after a view is published in which other peers are reachable than before.
 	OnPeersChanged func(*Room)
+	// OnMarks, if set, is called when the room may have new read marks.
+	OnMarks func(*Room)
 	// OwesFiles, if set, reports whether this device has a file to hand over before it stops taking part.
 	OwesFiles func(*Room) bool
 }

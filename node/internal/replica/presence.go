@@ -29,6 +29,7 @@ type presence struct {
 	settings *chat.RoomSettings
 	View     func() *roomview.View
 	lines    *lines
+	onMarks  func() // called in each round, once the receipts are on disk
 
 	receipts.Book
 	entryMarks
@@ -144,16 +145,7 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 		return
 	}
 	typing := p.typingToShow(v, d, m)
-	var good []ordering.Receipt
-	for _, x := range m.Receipts {
-		switch {
-		case x.Progress() <= v.Read[roomview.KeyOfReceipt(&x)] || x.Device == p.Host.Device:
-		case !x.Verify(p.ID):
-			p.Host.Count(ordering.BadSignature)
-		default:
-			good = append(good, x)
-		}
-	}
+	good := p.verifiedNews(v, m.Receipts)
 	if len(good) == 0 && typing == nil {
 		return
 	}
@@ -163,13 +155,7 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 			p.receivePrivate(now, d, good)
 			return
 		}
-		counts := p.receiptFilter(p.state.core.Order().FinalIndex)
-		for _, x := range good {
-			// An unknown phone user's receipt would take up a waiting slot meant for a member's.
-			if !m.Phones || p.lines.Phones.Find(x.Person) != nil {
-				p.Receive(now, d, x, counts)
-			}
-		}
+		p.receive(now, d, good, m.Phones)
 		if typing != nil && m.Phones {
 			p.ReceivePhoneTyping(now, d, p.lines.Phones.Find(typing.Person))
 		} else if typing != nil {
@@ -179,6 +165,40 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 			p.SetTyping(now, d, *typing)
 		}
 	})
+}
+
+// verifiedNews returns the receipts of other devices that advance a read position, and have valid signatures.
+func (p *presence) verifiedNews(v *roomview.View, all []ordering.Receipt) (good []ordering.Receipt) {
+	for _, x := range all {
+		switch {
+		case x.Progress() <= v.Read[roomview.KeyOfReceipt(&x)] || x.Device == p.Host.Device:
+		case !x.Verify(p.ID):
+			p.Host.Count(ordering.BadSignature)
+		default:
+			good = append(good, x)
+		}
+	}
+	return good
+}
+
+// receive records or holds back verified receipts that came from d. ofPhones is [ordering.Ephemeral.Phones].
+func (p *presence) receive(now time.Time, d ordering.DeviceKey, verified []ordering.Receipt, ofPhones bool) {
+	counts := p.receiptFilter(p.state.core.Order().FinalIndex)
+	for _, x := range verified {
+		// An unknown phone user's receipt would take up a waiting slot meant for a member's.
+		if !ofPhones || p.lines.Phones.Find(x.Person) != nil {
+			p.Receive(now, d, x, counts)
+		}
+	}
+}
+
+// isHidden reports whether x is a receipt of the node's own person, who has turned read receipts off.
+func (p *presence) isHidden(x *ordering.Receipt) bool {
+	if !p.settings.HideRead || x.Device != p.Host.Device {
+		return false
+	}
+	own, ok := p.People.Profile()
+	return ok && x.Person == own.Person
 }
 
 // typingToShow returns the typing indicator that the peer d sent in m, or nil if there is none to show.
@@ -222,10 +242,7 @@ func (p *presence) SendDue(now time.Time) {
 		p.durable = p.Readers(p.lines.Authors, p.admittedAt)
 	}
 	p.sendPrivate(now)
-	hidden := func(*ordering.Receipt) bool { return false }
-	if own, ok := p.People.Profile(); ok && p.settings.HideRead {
-		hidden = func(x *ordering.Receipt) bool { return x.Person == own.Person && x.Device == p.Host.Device }
-	}
+	p.onMarks()
 	sharing := p.Host.Connections.Sharing(p.ID)
 	p.Due = time.Time{} // the receipt that noteOwn scheduled is sent below
 	if retryRemote || retryOwn {
@@ -239,7 +256,7 @@ func (p *presence) SendDue(now time.Time) {
 		case slices.Contains(sharing[p.spreader].Vital.Hears, d):
 			continue
 		}
-		list, more := p.Messages(d, hears, p.Host.Device, len(p.peers), hidden)
+		list, more := p.Messages(d, hears, p.Host.Device, len(p.peers), p.isHidden)
 		for _, m := range list {
 			p.Host.Net.Send(d, p.ID, m)
 		}

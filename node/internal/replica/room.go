@@ -194,6 +194,7 @@ func (r *Room) buildComponents() {
 		settings: &r.settings,
 		View:     r.View,
 		lines:    r.lines,
+		onMarks:  r.notifyMarks,
 		Book:     receipts.NewBook(),
 	}
 	r.outbox = &outbox{
