@@ -310,6 +310,41 @@ func TestPhoneResendsAMessageThatWasReadOnlyAtItsLostHost(t *testing.T) {
 	h.host.attach("Ana").hearsFrom("Bia", "My train arrives at 11")
 }
 
+func TestPhoneDoesNotResendAnAnswerToAMemberThatLacksTheQuestion(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up("--priority", "-1") // the vote stays with the first node, so the messages stay tentative
+	second.joins(h.host.command("invite"), "joined")
+	bruno := second.attach("Bruno")
+	bia := h.joins(second.phoneAddress("lobby").URL, "Bia")
+	bia.mayAsk(h.address)
+	bia.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	h.host.kill()
+	bia.writes("Come at six")
+	bruno.hearsFrom("Bia", "Come at six")
+	bruno.writes("Can we do seven?")
+	bia.showsOnce("Can we do seven?")
+	bia.writes("Seven is fine")
+	bruno.hearsFrom("Bia", "Seven is fine")
+
+	second.kill()
+	h.host.up()
+	ana := h.host.attach("Ana")
+	ana.hearsFrom("Bia", "Come at six")
+	bia.writes("Anybody there?")
+	ana.hearsFrom("Bia", "Anybody there?")
+	second.up()
+	var history string
+	eventually(t, "the question and the answer are final", func() bool {
+		history = h.host.command("history")
+		return strings.Contains(history, "Can we do seven?") && strings.Contains(history, "Seven is fine")
+	})
+	if strings.Index(history, "Seven is fine") < strings.Index(history, "Can we do seven?") {
+		t.Errorf("the answer is above its question:\n%s", history)
+	}
+}
+
 func TestPhoneUsersEditsAndDeletionsSurviveAResendToAnotherMember(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

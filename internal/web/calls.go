@@ -135,6 +135,9 @@ type draftSender struct {
 
 // sendDraft sends a draft to the node. file is the result of AddFile, or "".
 func (s *draftSender) sendDraft(d *draft, file string) error {
+	if err := s.checkHas(d.Room, d.After); err != nil {
+		return missingTargetError{err}
+	}
 	kind := chat.Kind(d.Kind)
 	if d.Card != nil {
 		d.Card.Language = string(s.lang)
@@ -156,7 +159,7 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 		Written:     time.UnixMilli(d.Written),
 	})
 	switch {
-	case chat.CodeOf(err) == chat.CodeNotFound && s.lacksTarget(d):
+	case chat.CodeOf(err) == chat.CodeNotFound && s.checkHas(d.Room, d.ReplyTo) != nil:
 		return missingTargetError{err}
 	case err != nil:
 	case kind == chat.KindMove:
@@ -173,12 +176,16 @@ type missingTargetError struct{ error }
 
 func (e missingTargetError) Unwrap() error { return e.error }
 
-func (s *draftSender) lacksTarget(d *draft) bool {
-	if d.ReplyTo == "" {
-		return false
+// checkHas returns an error if id is not empty, and the node lacks the message with that ID.
+func (s *draftSender) checkHas(room, id string) error {
+	if id == "" {
+		return nil
 	}
-	_, err := s.node.Page(s.ctx, chat.PageQuery{Room: d.Room, Around: d.ReplyTo, Limit: 1})
-	return chat.CodeOf(err) == chat.CodeNotFound
+	_, err := s.node.Page(s.ctx, chat.PageQuery{Room: room, Around: id, Limit: 1})
+	if chat.CodeOf(err) != chat.CodeNotFound {
+		return nil
+	}
+	return err
 }
 
 // updateViewport records which messages the page displays. It ignores the scroll state if the session has requested a

@@ -103,6 +103,8 @@ type draft struct {
 	Voice bool `json:"voice,omitempty"`
 	// The draft was written before this connection began, so sending it does not mean that the user has read the room.
 	Queued bool `json:"queued,omitempty"`
+	// A message that the user had seen when writing the draft. A node that lacks it refuses the draft as `missing`.
+	After string `json:"after,omitempty"`
 	// A card to open, instead of a text.
 	Card    *chat.CardSpec    `json:"card,omitempty"`
 	Move    *chat.Move        `json:"move,omitempty"`

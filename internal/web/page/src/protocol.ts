@@ -229,6 +229,8 @@ export interface Draft {
   voice?: boolean;
   /** The draft was written before this connection began, so sending it does not mean that the user has read the room. */
   queued?: boolean;
+  /** A message that the user had seen when writing the draft. A node that lacks it refuses the draft as `missing`. */
+  after?: string;
   /** A card to open, instead of a text. */
   card?: CardSpec;
   move?: Move;

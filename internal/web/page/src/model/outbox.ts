@@ -25,7 +25,7 @@ const moveMs = 2000;
 /** How long a change may be unanswered before its message shows that it waits. */
 const answerMs = 400;
 const maxRetryMs = 8000;
-/** How long a reply or a change waits for a node that has its message. */
+/** How long a draft waits for a node that has the message which the draft refers to or follows. */
 const awaitTargetMs = 7 * 24 * 3600_000;
 export const idPrefix = "page-";
 export const newId = () => idPrefix + bytesToHex(randomBytes(16));
@@ -40,6 +40,10 @@ interface Stored {
   tried?: boolean;
   /** When a node first accepted the draft. */
   taken?: number;
+  /** For a text, the key of the message that it must not overtake if it is resent. */
+  follows?: string;
+  /** A node has refused to take the accepted draft again, because it lacks an earlier message. */
+  held?: boolean;
 }
 
 export interface Item extends Stored {
@@ -58,8 +62,8 @@ let items: Item[] = [];
 let lastWritten = 0;
 const sendingIn = new Set<string>();
 
-function store({ draft, quote, title, file, tried, taken }: Item) {
-  saved.set(`out/${draft.clientId}`, { draft, quote, title, file, tried, taken });
+function store({ draft, quote, title, file, tried, taken, follows, held }: Item) {
+  saved.set(`out/${draft.clientId}`, { draft, quote, title, file, tried, taken, follows, held });
 }
 
 /** Loads the drafts stored by an earlier page load or by another tab. */
@@ -102,6 +106,16 @@ function forgetVersionsOf(key?: string) {
   forgetRevisionOf(row);
 }
 
+/**
+ * Returns the key of the newest tentative message that this page will not resend. A resent text that arrived before that message
+ * would stay above it in the final order. Disappearing messages are left out, because a node may have erased them.
+ */
+function newestTentative(room: string): string | undefined {
+  if (room !== state.head.room) return undefined;
+  const canBeOvertaken = (row: Row) => row.kind === "message" && row.tail && !row.keptUntil && (!row.mine || isSafe(row));
+  return state.rows.filter(canBeOvertaken).pop()?.key;
+}
+
 /** Stores, shows and sends a draft. Returns false if the outbox is full or the access code has expired. */
 export async function post(
   what: Omit<Draft, "clientId" | "written">,
@@ -126,6 +140,7 @@ export async function post(
     quote,
     title,
     writtenOn: line,
+    follows: what.kind === "text" ? newestTentative(what.room) : undefined,
     blob: file,
     file: file && { name: file.name, size: file.size, picture: pictureTypes.test(file.type) },
   };
@@ -221,6 +236,12 @@ function isSafe(row: Row): boolean {
   return !row.tail || row.stand === 2 || (isRead && !!row.until);
 }
 
+/** Returns how long an accepted draft is kept. A held one outlasts its wait, in case its first node never returns. */
+function keepMsOf({ draft, held }: Item): number {
+  if (held) return 2 * awaitTargetMs;
+  return draft.kind === "text" || draft.kind === "deleted" ? keepTextMs : keepChangeMs;
+}
+
 /** Matches drafts to the node's rows, and drops those that are replicated, final or too old. */
 export function settle(): void {
   deleteCancelled();
@@ -229,8 +250,7 @@ export function settle(): void {
     const shows = ({ clientId }: { clientId?: string }) => clientId === item.draft.clientId;
     const row = state.rows.find((row) => shows(row) || row.album?.tiles.some(shows));
     item.hasRow ||= !!row;
-    const keepMs = item.draft.kind === "text" || item.draft.kind === "deleted" ? keepTextMs : keepChangeMs;
-    const old = item.taken && Date.now() - item.taken > keepMs;
+    const old = item.taken && Date.now() - item.taken > keepMsOf(item);
     if (old || spare.includes(item) || (row && isSafe(row))) drop(item);
   }
 }
@@ -270,7 +290,8 @@ async function sendAll(lane: string) {
     if (item.writtenOn !== on) item.draft.queued = true;
     item.tried = true;
     store(item);
-    const refusal = item.file ? await sendFile(item, item.file.name) : (await ask({ call: "send", draft: item.draft })).error;
+    const draft = { ...item.draft, after: item.taken && mayWait(item) ? item.follows : undefined };
+    const refusal = item.file ? await sendFile(item, item.file.name) : (await ask({ call: "send", draft })).error;
     if (!items.includes(item)) continue;
     if (!refusal) {
       failures = 0;
@@ -287,13 +308,17 @@ async function sendAll(lane: string) {
   sendingIn.delete(lane);
 }
 
-/** Reports whether a reply or a change, such as a vote, must wait for its message. A file would be uploaded at each retry. */
-const awaitsTarget = ({ draft, taken, file }: Item, { missing }: Refusal) =>
-  missing && !taken && !file && Date.now() - draft.written < awaitTargetMs;
+const mayWait = ({ draft }: Item) => Date.now() - draft.written < awaitTargetMs;
 
-/** Retries a draft later, and lets the others of its queue pass meanwhile. */
+/** Reports whether a draft must wait for a message that it refers to or follows. A file would be uploaded at each retry. */
+const awaitsTarget = (item: Item, { missing }: Refusal) =>
+  missing && (!item.taken || item.draft.kind === "text") && !item.file && mayWait(item);
+
+/** Retries a draft later, and lets the others of its queue pass meanwhile. An accepted draft waits for the next connection. */
 function postpone(item: Item, on: typeof line) {
   item.sentOn = on;
+  item.held = !!item.taken;
+  store(item);
   setTimeout(() => {
     if (!item.taken) item.sentOn = undefined;
     flush();
