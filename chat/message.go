@@ -200,6 +200,7 @@ type Change struct {
 	OwnDevice bool
 	Phone     bool // Who is a person on a phone
 	Moved     bool // KindMailboxAdded: only an existing mailbox's address changed
+	Lapsed    bool // KindRule: the rule ended because the last administrator left or stepped down
 }
 
 // Draft is a message that a person wants to send.

@@ -6,6 +6,9 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/rowview"
 	"tertulia/node/internal/devices"
 	"tertulia/ordering"
 )
@@ -77,6 +80,12 @@ func TestLastAdminLeavingEndsApprovalRuleWithSystemLine(t *testing.T) {
 		laptop.stop()
 		ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
 		bob.until("a line says that approval has ended", func() bool { return bob.countLines(chat.KindRule) == 2 && len(bob.state(lobby).Rules) == 0 })
+		givesReason := func(m chat.Message) bool {
+			return rowview.RowOf(locale.English, &m).Text == phrase.AskLapsed
+		}
+		if !slices.ContainsFunc(bob.lines(), givesReason) {
+			t.Error("the line does not give the reason")
+		}
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -19,8 +20,13 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 	if err != nil {
 		return err
 	}
+	return n.setRule(ctx, r, rule, on, clientid.None)
+}
+
+// setRule is SetRule with a purpose for the decision's client id.
+func (n *Node) setRule(ctx context.Context, r *replica.Room, rule chat.Rule, on bool, purpose clientid.Purpose) error {
 	if rule == chat.RulePhones {
-		return n.phones.SetSharing(ctx, r, on)
+		return n.phones.SetSharing(ctx, r, on, purpose)
 	}
 	for known, name := range entrytext.Rules {
 		if name != rule {
@@ -33,7 +39,7 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 		if err != nil || has == on && !n.mayLackOwnChanges(r) {
 			return err
 		}
-		s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.Restrict, Rule: known, On: on}, 0, nil)
+		s, err := r.AdminEntryFor(ctx, purpose, ordering.Decision{Deed: ordering.Restrict, Rule: known, On: on})
 		if err != nil {
 			return err
 		}
@@ -60,7 +66,7 @@ func (n *Node) endRules(ctx context.Context, r *replica.Room, losing []ordering.
 		return
 	}
 	for _, rule := range v.Rules {
-		if err := n.SetRule(ctx, r.ID.String(), rule, false); err != nil { // the members get a warning instead
+		if err := n.setRule(ctx, r, rule, false, clientid.Lapsed); err != nil { // the members get a warning instead
 			r.Log.Warn("could not end a rule", "rule", string(rule), "err", err)
 		}
 	}

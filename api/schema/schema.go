@@ -151,6 +151,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 			OwnDevice: m.GetChange().GetOwnDevice(),
 			Phone:     m.GetChange().GetPhone(),
 			Moved:     m.GetChange().GetMoved(),
+			Lapsed:    m.GetChange().GetLapsed(),
 		},
 		Bot:             m.GetBot(),
 		Verified:        m.GetVerified(),
@@ -679,6 +680,7 @@ func change(c chat.Change) *pb.Change {
 		OwnDevice: c.OwnDevice,
 		Phone:     c.Phone,
 		Moved:     c.Moved,
+		Lapsed:    c.Lapsed,
 	}
 }
 

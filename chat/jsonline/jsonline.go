@@ -333,10 +333,12 @@ func changed(m *chat.Message) string {
 		}
 		return by + " set new messages to disappear after " + TimerWords(c.Timer())
 	case chat.KindRule:
-		if words := ruleWords[chat.Rule(c.New)]; words.on != "" {
-			return by + " decided: " + words.on
-		} else if words := ruleWords[chat.Rule(c.Old)]; words.off != "" {
-			return by + " decided: " + words.off
+		on, off := ruleWords[chat.Rule(c.New)].on, ruleWords[chat.Rule(c.Old)].off
+		switch {
+		case off != "" && c.Lapsed:
+			return "the room loses its last administrator, so " + off
+		case on != "" || off != "":
+			return by + " decided: " + cmp.Or(on, off)
 		}
 	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted,
 		chat.KindPinned, chat.KindUnpinned, chat.KindMove:

@@ -41,6 +41,7 @@ const (
 	OwnDevice    Purpose = "tertulia/device/" // the author appointed or removed another device of theirs
 	MailboxAsked Purpose = "tertulia/asked/"  // a request for a direct conversation uses the recipient's mailbox
 	MailboxMoved Purpose = "tertulia/moved/"  // a mailbox of the room has new addresses
+	Lapsed       Purpose = "tertulia/lapsed/" // a rule ends because the last administrator leaves or steps down
 	Merged       Purpose = "tertulia/merged/" // a timer applies only to a message that moves from another room
 )
 
@@ -92,6 +93,7 @@ var rules = []rule{
 	{OwnDevice, ordering.LineDecision, isAny},
 	{MailboxAsked, ordering.LineDecision, isAny},
 	{MailboxMoved, ordering.LineDecision, isAny},
+	{Lapsed, ordering.LineDecision, isAny},
 	{Merged, ordering.LineDecision, isAny},
 	{RoomProfile, ordering.LinePortrait, isAny},
 	{JoinRequest, ordering.LinePortrait, isAny},

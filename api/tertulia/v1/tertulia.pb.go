@@ -2146,7 +2146,9 @@ type Change struct {
 	// The person in `who` uses the web page for phones.
 	Phone bool `protobuf:"varint,8,opt,name=phone,proto3" json:"phone,omitempty"`
 	// For `mailbox-added`: only the address of an existing mailbox changed.
-	Moved         bool `protobuf:"varint,9,opt,name=moved,proto3" json:"moved,omitempty"`
+	Moved bool `protobuf:"varint,9,opt,name=moved,proto3" json:"moved,omitempty"`
+	// For `rule`: the rule ended because the last administrator left or stepped down.
+	Lapsed        bool `protobuf:"varint,10,opt,name=lapsed,proto3" json:"lapsed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2240,6 +2242,13 @@ func (x *Change) GetPhone() bool {
 func (x *Change) GetMoved() bool {
 	if x != nil {
 		return x.Moved
+	}
+	return false
+}
+
+func (x *Change) GetLapsed() bool {
+	if x != nil {
+		return x.Lapsed
 	}
 	return false
 }
@@ -16503,7 +16512,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aVersion\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12 \n" +
 	"\ftime_unix_ms\x18\x02 \x01(\x03R\n" +
-	"timeUnixMs\"\xc7\x01\n" +
+	"timeUnixMs\"\xdf\x01\n" +
 	"\x06Change\x12\x10\n" +
 	"\x03who\x18\x01 \x01(\tR\x03who\x12\x10\n" +
 	"\x03old\x18\x02 \x01(\tR\x03old\x12\x10\n" +
@@ -16514,7 +16523,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"own_device\x18\a \x01(\bR\townDevice\x12\x14\n" +
 	"\x05phone\x18\b \x01(\bR\x05phone\x12\x14\n" +
-	"\x05moved\x18\t \x01(\bR\x05moved\"\xe7\x01\n" +
+	"\x05moved\x18\t \x01(\bR\x05moved\x12\x16\n" +
+	"\x06lapsed\x18\n" +
+	" \x01(\bR\x06lapsed\"\xe7\x01\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +

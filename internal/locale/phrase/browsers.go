@@ -83,6 +83,7 @@ const (
 	SharedPhonesButton  = "Turn on"
 	SharedPhonesOn      = "{{.By}} decided that every member’s computer serves phones"
 	SharedPhonesOff     = "{{.By}} decided that only computers with a code serve phones"
+	SharedPhonesLapsed  = "The group loses its last admin, so only computers with a code serve phones"
 	YouSharedPhonesOn   = "You decided that every member’s computer serves phones"
 	YouSharedPhonesOff  = "You decided that only computers with a code serve phones"
 )

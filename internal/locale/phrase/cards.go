@@ -41,18 +41,20 @@ const (
 
 // Status of a card, and closing it.
 const (
-	CardCloses          = "Closes: {{.When}}"
-	CardClosed          = "Closed"
-	CardFinal           = "Final result"
-	CardProvisional     = "Provisional result"
-	CardProvisionalWhy  = "The result becomes final when enough members' computers have confirmed it."
-	CardLate            = "Your last vote does not count, because {{.Name}} closed the vote on a computer that had not received it."
-	CardMaybeLate       = "Your last vote is not counted so far. The final result will show whether it came before voting closed."
-	CardMaybeLateVoters = "Votes that are not counted so far, because they may have come after voting closed: {{.Count}}"
-	CardLateVoters      = "Votes that do not count, because {{.Name}} closed the vote on a computer that had not received them: {{.Count}}"
-	CardLateBallots     = "At least one of the ballots that you sent arrived after voting closed, and does not count. Those that arrived in time still count."
-	CardEnd             = "Close it"
-	CardEndSure         = "Close this poll or list for everybody? It cannot be opened again."
+	CardCloses               = "Closes: {{.When}}"
+	CardClosed               = "Closed"
+	CardFinal                = "Final result"
+	CardProvisional          = "Provisional result"
+	CardProvisionalWhy       = "The result becomes final when enough members' computers have confirmed it."
+	CardLate                 = "Your last vote does not count, because {{.Name}} closed the vote on a computer that had not received it."
+	CardLateAtDeadline       = "Your last vote does not count, because the computer that closed the vote at its deadline had not received it."
+	CardMaybeLate            = "Your last vote is not counted so far. The final result will show whether it came before voting closed."
+	CardMaybeLateVoters      = "Votes that are not counted so far, because they may have come after voting closed: {{.Count}}"
+	CardLateVoters           = "Votes that do not count, because {{.Name}} closed the vote on a computer that had not received them: {{.Count}}"
+	CardLateVotersAtDeadline = "Votes that do not count, because the computer that closed the vote at its deadline had not received them: {{.Count}}"
+	CardLateBallots          = "At least one of the ballots that you sent arrived after voting closed, and does not count. Those that arrived in time still count."
+	CardEnd                  = "Close it"
+	CardEndSure              = "Close this poll or list for everybody? It cannot be opened again."
 )
 
 // Polls and decisions.

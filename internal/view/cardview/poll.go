@@ -213,17 +213,21 @@ func drawUnofficial(v *View, c *chat.Card, r Reader) {
 // The final text names the closer, because another chair may have closed the vote too, with more votes.
 func (r Reader) addLateVotes(v *View, c *chat.Card) {
 	args := locale.Args{"Count": r.number(c.LateVoters), "Name": nameOf(&c.ClosedBy)}
+	late, lateVoters := phrase.CardLate, phrase.CardLateVoters
+	if !c.Until.IsZero() && !c.ClosedAt.Before(c.Until) {
+		late, lateVoters = phrase.CardLateAtDeadline, phrase.CardLateVotersAtDeadline
+	}
 	switch {
 	case c.Late && !v.Final:
 		v.Warning = r.tr(phrase.CardMaybeLate)
 	case c.Late && VotesForOthers(c):
 		v.Warning = r.tr(phrase.CardLateBallots)
 	case c.Late:
-		v.Warning = r.tr(phrase.CardLate, args)
+		v.Warning = r.tr(late, args)
 	case c.LateVoters > 0 && !v.Final:
 		v.Notes = append(v.Notes, r.tr(phrase.CardMaybeLateVoters, args))
 	case c.LateVoters > 0:
-		v.Notes = append(v.Notes, r.tr(phrase.CardLateVoters, args))
+		v.Notes = append(v.Notes, r.tr(lateVoters, args))
 	}
 	v.Late = c.Late && v.Final
 }

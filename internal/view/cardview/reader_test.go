@@ -32,6 +32,11 @@ func TestVoteIsShownAsLateOnlyOnceCloseIsFinal(t *testing.T) {
 	if warning := Of(&c, member).Warning; !strings.Contains(warning, "Tiago closed the vote") {
 		t.Errorf("the warning does not name the closer: %q", warning)
 	}
+	c.Until = time.Unix(1, 0)
+	c.ClosedAt = c.Until
+	if warning := Of(&c, member).Warning; !strings.Contains(warning, "at its deadline") {
+		t.Errorf("the warning does not name the deadline: %q", warning)
+	}
 }
 
 func TestSpeakerListStatusStartsWithReadersPosition(t *testing.T) {

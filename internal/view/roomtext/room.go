@@ -58,6 +58,9 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 		if slices.Contains(r.Rules, chat.RuleClass) {
 			text += " " + lang.Tr(phrase.LeaveEndsClass)
 		}
+		if slices.Contains(r.Rules, chat.RulePhones) {
+			text += " " + lang.Tr(phrase.LeaveEndsPhones)
+		}
 	}
 	return text
 }

@@ -495,6 +495,9 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	case chat.KindTimer:
 		return timerText(lang, m, who)
 	case chat.KindRule:
+		if lapsed := ruleTexts[chat.Rule(c.Old)].lapsed; lapsed != "" && c.Lapsed {
+			return lang.Tr(lapsed)
+		}
 		return tr(cmp.Or(ruleTexts[chat.Rule(c.New)].on, ruleTexts[chat.Rule(c.Old)].off, phrase.Unknown), who)
 	case chat.KindTitle:
 		who["Name"] = markup.VisibleLine(c.New)
@@ -536,12 +539,12 @@ var profileTexts = map[string]string{
 	chat.RoomDescription: phrase.DescriptionLine,
 }
 
-// ruleTexts holds the phrases for an admin turning each rule on or off.
-var ruleTexts = map[chat.Rule]struct{ on, off string }{
-	chat.RuleAsk:   {phrase.AskOn, phrase.AskOff},
-	chat.RuleClass: {phrase.ClassOn, phrase.ClassOff},
+// ruleTexts holds the phrases for an admin turning each rule on or off, and for its end when the last admin goes.
+var ruleTexts = map[chat.Rule]struct{ on, off, lapsed string }{
+	chat.RuleAsk:   {phrase.AskOn, phrase.AskOff, phrase.AskLapsed},
+	chat.RuleClass: {phrase.ClassOn, phrase.ClassOff, phrase.ClassLapsed},
 
-	chat.RulePhones: {phrase.SharedPhonesOn, phrase.SharedPhonesOff},
+	chat.RulePhones: {phrase.SharedPhonesOn, phrase.SharedPhonesOff, phrase.SharedPhonesLapsed},
 }
 
 // Own reports whether the local user wrote m. Messages of local bots do not count.

@@ -24,6 +24,8 @@ func (h *History) addPurpose(ctx context.Context, r *replica.Room, m *chat.Messa
 		h.addOwnDevice(ctx, r, m, row)
 	case clientid.MailboxMoved:
 		m.Change.Moved = m.Kind == chat.KindMailboxAdded
+	case clientid.Lapsed:
+		m.Change.Lapsed = m.Kind == chat.KindRule && m.Change.Old != ""
 	case clientid.Release, clientid.Received, clientid.Newcomer, clientid.JoinRequest, clientid.AbsentDevice,
 		clientid.Mailboxes:
 		// These lines only take a position in the order.

@@ -238,7 +238,7 @@ func (cs *browserClaims) ConfirmClaim(ctx context.Context, room, person, number 
 	if err != nil {
 		return err
 	}
-	return cs.decisions.decide(ctx, r, body)
+	return cs.decisions.decide(ctx, r, clientid.None, body)
 }
 
 // confirmation checks that the browser which shows number can continue as p, and returns the body of that decision.

@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
@@ -45,13 +46,13 @@ func (ds *decisions) Remove(
 			return true, err
 		}
 	}
-	return true, ds.decide(ctx, r, func(by string) []byte {
+	return true, ds.decide(ctx, r, clientid.None, func(by string) []byte {
 		return ordering.Dismissal{By: by, Person: p.Person, Name: nameInLine(v, p.Person, p.Name)}.Encode()
 	})
 }
 
 // decide writes a decision about phone users, signed by the caller. body receives the caller's name.
-func (ds *decisions) decide(ctx context.Context, r *replica.Room, body func(by string) []byte) error {
+func (ds *decisions) decide(ctx context.Context, r *replica.Room, purpose clientid.Purpose, body func(by string) []byte) error {
 	by, err := ds.people.Person(ctx, "")
 	if err != nil {
 		return err
@@ -61,7 +62,7 @@ func (ds *decisions) decide(ctx context.Context, r *replica.Room, body func(by s
 		return err
 	}
 	entry := replica.PlainEntry(ordering.LineDecision, body(by), nil)
-	entry.Client = ordering.SignClient(key, r.ID, 0, ds.host.Device, uuid.NewString(), entry.Body)
+	entry.Client = ordering.SignClient(key, r.ID, 0, ds.host.Device, purpose.ID(uuid.NewString()), entry.Body)
 	defer ds.reconcile()
 	return r.WriteAndWait(ctx, entry)
 }
@@ -155,7 +156,7 @@ func (ds *decisions) Merge(
 	if err := check(r, p.Person, key); err != nil {
 		return err
 	}
-	return ds.decide(ctx, r, func(by string) []byte {
+	return ds.decide(ctx, r, clientid.None, func(by string) []byte {
 		retired := ordering.Dismissal{By: by, Person: p.Person, Name: nameInLine(v, p.Person, p.Name)}
 		return ordering.Merge{Dismissal: retired, Into: key, IntoName: nameInLine(v, key, name)}.Encode()
 	})

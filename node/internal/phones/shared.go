@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -16,8 +17,8 @@ import (
 // Under chat.RulePhones, every member serves the phones that have another member's code, and stands in for the
 // notifications of members that are offline (docs/protocol/phones.md#shared-phones).
 
-// SetSharing turns chat.RulePhones on or off.
-func (ds *decisions) SetSharing(ctx context.Context, r *replica.Room, on bool) error {
+// SetSharing turns chat.RulePhones on or off. purpose is that of the decision's client id.
+func (ds *decisions) SetSharing(ctx context.Context, r *replica.Room, on bool, purpose clientid.Purpose) error {
 	v := r.View()
 	if v.Private() {
 		return roomview.OnlyInGroups(v, "invite people")
@@ -28,7 +29,7 @@ func (ds *decisions) SetSharing(ctx context.Context, r *replica.Room, on bool) e
 	if v.SharesPhones() == on {
 		return nil
 	}
-	return ds.decide(ctx, r, func(by string) []byte { return ordering.PhoneSharing{By: by, On: on}.Encode() })
+	return ds.decide(ctx, r, purpose, func(by string) []byte { return ordering.PhoneSharing{By: by, On: on}.Encode() })
 }
 
 // hasCodeElsewhere reports whether another member has a valid code for the room.

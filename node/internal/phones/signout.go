@@ -6,6 +6,7 @@ import (
 	"crypto/ed25519"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -53,13 +54,13 @@ func (cs *browserClaims) SignOut(ctx context.Context, room, person, number strin
 			return err
 		}
 	}
-	err = cs.decisions.decide(ctx, r, func(by string) []byte {
+	err = cs.decisions.decide(ctx, r, clientid.None, func(by string) []byte {
 		return ordering.SignOut{By: by, Person: p.Person, Name: nameInLine(v, p.Person, p.Name)}.Encode()
 	})
 	if err != nil || confirmation == nil {
 		return err
 	}
-	return cs.decisions.decide(ctx, r, confirmation)
+	return cs.decisions.decide(ctx, r, clientid.None, confirmation)
 }
 
 // proofSeparator follows the read mark in an answer to a claim, if the person has been signed out. The proof comes
