@@ -98,6 +98,8 @@ type Session struct {
 	mentions    mentionTracker
 	cards       cardview.Cache
 
+	beforeRefetch refetchPlace
+
 	scrollTarget ScrollTarget
 	newest       int // last observed value of feed.newest
 	notifier     notifier
@@ -396,8 +398,12 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	if from != "" {
 		s.roomChanges++
 	}
+	s.rememberPlace()
 	if err == nil && from != "" && s.feed.room == open {
 		err = s.reloadFeed(ctx, from, moved)
+	}
+	if err == nil {
+		err = s.returnToPlace(ctx)
 	}
 	if err == nil {
 		s.due = chat.Changes{}
