@@ -117,6 +117,9 @@ func warnLastAdmin(env command.Env, room *chat.Room, asks bool) {
 	if slices.Contains(room.Rules, chat.RuleClass) {
 		warning += " Every member can then invite people."
 	}
+	if slices.Contains(room.Rules, chat.RulePhones) {
+		warning += " Only computers with a code then serve phones."
+	}
 	if !asks {
 		env.Tell(warning, "")
 		return
