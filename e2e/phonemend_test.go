@@ -288,6 +288,34 @@ func TestQueuedVoteReplyAndChangesWaitAtAMemberThatLacksTheirMessages(t *testing
 	eventually(t, "the deletion is stored", func() bool { return !strings.Contains(second.command("history", "--tentative"), "4711") })
 }
 
+func TestPhoneDoesNotCallAnAcceptedVoteLateWhenAnotherMemberRefusesItsCopy(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up("--priority", "-1")
+	second.joins(h.host.command("invite"), "joined")
+	bruno := second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	p := h.joins(h.address, "Bia")
+	p.mayAsk(other)
+	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	bruno.order(map[string]any{"poll": "Where do we sing?", "options": []string{"Hall", "Park"}})
+	poll := bruno.expect("the poll", 1, event("poll")).ID
+	p.sees(choice("radio", "Park"))
+
+	second.plug(false)
+	p.taps(choice("radio", "Park"))
+	eventually(t, "the vote is counted", func() bool { return strings.Contains(h.host.command("cards"), "1 vote") })
+	bruno.order(map[string]string{"close": poll})
+	eventually(t, "the poll is closed", func() bool { return strings.Contains(second.command("cards"), "Provisional") })
+	h.host.kill()
+	second.plug(true)
+	p.writes("Anybody there?") // the page resends the vote first
+	bruno.hearsFrom("Bia", "Anybody there?")
+	p.sees(wording("Provisional result"))
+	p.do("holds", `!document.body.textContent.includes("too late")`)
+}
+
 func TestPhoneResendsAMessageThatWasReadOnlyAtItsLostHost(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

@@ -45,6 +45,7 @@ const (
 	CardClosed               = "Closed"
 	CardFinal                = "Final result"
 	CardProvisional          = "Provisional result"
+	CardNotCounted           = "This computer does not have the final count."
 	CardProvisionalWhy       = "The result becomes final when enough members' computers have confirmed it."
 	CardLate                 = "Your last vote does not count, because {{.Name}} closed the vote on a computer that had not received it."
 	CardLateAtDeadline       = "Your last vote does not count, because the computer that closed the vote at its deadline had not received it."

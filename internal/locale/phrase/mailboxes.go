@@ -71,7 +71,7 @@ const (
 	MailboxKeeps    = "mailbox online"
 	MailboxOnline   = "The mailbox is online"
 	MailboxReach    = "Your messages are stored at the mailbox, and the others get them when they come online."
-	WaitMailbox     = "Your request waits at a mailbox until a member comes online. You can close Tertulia meanwhile."
+	WaitMailbox     = "Your request waits at a mailbox until a member comes online, or an admin if you need approval or were removed. You can close Tertulia meanwhile."
 	WaitMailboxAway = "Not delivered yet: the mailbox {{.Name}} cannot be reached. Keep Tertulia open, and your messages are sent as soon as the mailbox is back or somebody is online."
 	WaitMailboxFull = "Not delivered yet: the mailbox {{.Name}} is full. Ask its owner for more space, or keep Tertulia open until somebody is online."
 	MailboxUpload   = "{{.File}} is still being sent. Stay online with Tertulia open until the mailbox has it."

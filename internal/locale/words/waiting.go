@@ -146,7 +146,8 @@ func joinPending(w chat.Waiting) string {
 	case chat.WaitApproval:
 		return approval(w) + joiningContinues + "one lets you in."
 	case chat.WaitMailbox:
-		return "Your request waits at the room's mailbox." + joiningContinues + "a member comes online."
+		return "Your request waits at the room's mailbox." +
+			joiningContinues + "a member comes online, or an administrator if you need approval or were removed."
 	}
 	return unknownReason(w)
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/meeting/card"
 )
 
 // tallied returns an open motion or election with the given votes. The last of them are abstentions.
@@ -79,7 +80,7 @@ func TestATieIsNamedAndOnlyTheOwnerIsOfferedARunOff(t *testing.T) {
 	if got := dialogsOf(Of(&c, member)); got != nil {
 		t.Errorf("a phone is offered %q", got)
 	}
-	if v = resultOf(&chat.Message{ID: "result", Result: &c}, owner); v.Verdict == "" || len(v.Actions)+len(v.More) > 0 {
+	if v = resultOf(&chat.Message{ID: "result", Result: &c, Text: card.Result(&c)}, owner); v.Verdict == "" || len(v.Actions)+len(v.More) > 0 {
 		t.Errorf("the posted result is %+v", v)
 	}
 	c.Verdict, c.Tally.VoidReason = chat.Voided, "wrong roll"

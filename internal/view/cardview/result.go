@@ -14,6 +14,8 @@ import (
 // the local tally. It also translates the choices of a decision.
 func TextOf(m *chat.Message, lang locale.Language) string {
 	switch {
+	case mayDifferFromPosted(m):
+		return m.Result.Title + "\n" + lang.Tr(phrase.CardNotCounted)
 	case m.Result != nil:
 		text := card.Report(m.Result, string(lang))
 		if note := senderNote(m, lang); note != "" {
@@ -24,6 +26,16 @@ func TextOf(m *chat.Message, lang locale.Language) string {
 		return card.TranslateChoices(m.Text, string(lang))
 	}
 	return m.Text
+}
+
+// mayDifferFromPosted reports whether m is a posted result for which this node has only a provisional count that the sender's
+// text does not confirm. Those figures must not appear under the sender's name. A removed member may never get the final order.
+func mayDifferFromPosted(m *chat.Message) bool {
+	c := m.Result
+	if c == nil || !c.Closed || !c.Type.IsVote() {
+		return false
+	}
+	return c.State != chat.Final && m.Text != card.Result(c)
 }
 
 // senderNote explains the sender of an unofficial decision's result if that is not the decision's author, and returns ""
@@ -74,6 +86,8 @@ func resultOf(m *chat.Message, r Reader) *View {
 		return &View{ID: m.ID, Type: c.Type, Status: listOutcome(c, r), Closed: true, Final: c.State == chat.Final}
 	case !c.Type.IsVote():
 		return nil
+	case mayDifferFromPosted(m):
+		return &View{ID: m.ID, Type: c.Type, Status: r.tr(phrase.CardNotCounted), Closed: true}
 	}
 	r.Plays = false
 	whole := Of(c, r)

@@ -107,3 +107,20 @@ func TestAProvisionalPostedResultFollowsItsCard(t *testing.T) {
 		t.Errorf("the card says %q, and its result says %q (final: %v)", vote.Verdict, result.Verdict, result.Final)
 	}
 }
+
+func TestPostedResultShowsAProvisionalCountOnlyIfItsSenderHasPostedTheSame(t *testing.T) {
+	c := chat.Card{
+		CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: "Shed?", Majority: chat.MajoritySimple},
+		Closed:   true,
+		Verdict:  chat.Carried,
+	}
+	for text, agrees := range map[string]bool{card.Result(&c): true, card.Report(&c, ""): false} {
+		m := chat.Message{Text: text, Result: &c}
+		if verdict := resultOf(&m, Reader{}).Verdict; (verdict != "") != agrees {
+			t.Errorf("if the counts agree (%t), the verdict is %q", agrees, verdict)
+		}
+		if got := TextOf(&m, locale.English); strings.Contains(got, "does not have the final count") == agrees {
+			t.Errorf("if the counts agree (%t), the text is %q", agrees, got)
+		}
+	}
+}

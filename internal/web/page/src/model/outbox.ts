@@ -339,7 +339,8 @@ async function sendFile(item: Item, name: string) {
 function refuse(item: Item, refusal: Refusal) {
   const { kind, room, card, move, replyTo = "" } = item.draft;
   const text = card ? [card.title, ...(card.options ?? [])].join("\n") : (move?.text ?? item.draft.text);
-  if (move?.do === "vote") {
+  // A vote that another node has accepted may still count, so the refusal of its copy is not reported.
+  if (move?.do === "vote" && !item.taken) {
     update({ refused: { ...state.refused, [replyTo]: reason(refusal) } });
     miss(room, replyTo, reason(refusal), item.title);
   } else if (!item.hasRow && (!item.taken || kind === "text")) {
