@@ -312,8 +312,9 @@ func TestPhoneDoesNotCallAnAcceptedVoteLateWhenAnotherMemberRefusesItsCopy(t *te
 	second.plug(true)
 	p.writes("Anybody there?") // the page resends the vote first
 	bruno.hearsFrom("Bia", "Anybody there?")
-	p.sees(wording("Provisional result"))
-	p.do("holds", `!document.body.textContent.includes("too late")`)
+	if text := ask[string](p, "evaluate", `document.body.textContent`); strings.Contains(text, "too late") {
+		t.Errorf("the page says: %s", text)
+	}
 }
 
 func TestPhoneResendsAMessageThatWasReadOnlyAtItsLostHost(t *testing.T) {

@@ -148,6 +148,25 @@ func TestFileThatIsSentBeforeLeavingReachesAMember(t *testing.T) {
 	}
 }
 
+func TestFileThatIsSentBeforeLeavingPassesThroughAMailbox(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		box, link := postOffice(t, "box")
+		ana.uses(link, false, bob)
+		switchOff(ana, bob, box)
+		var id string
+		bob.workAlone(func() {
+			id = bob.sends("bye.bin", video, "").ID
+			bob.leaveAndDelete(lobby)
+		})
+		switchOn(box)
+		bob.workAlone(func() { time.Sleep(meetingTime) })
+		ana.workAlone(func() { ana.receives(id, video) })
+	})
+}
+
 func TestLeaverHandsOverAFileWhoseOnlyCarrierHasLeft(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -27,6 +27,22 @@ func TestJoinCodeIsUnreachableNotExpiredWhenFallbackMemberStopsServing(t *testin
 	})
 }
 
+func TestJoinCodeIsUnreachableNotExpiredWhenFallbackMemberLeaves(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := hosts(t, "Ana", "Bea")
+		a, b := nodes[0], nodes[1]
+		anas, beas := a.openPhones(), b.openPhones()
+		b.untilOpens(anas)
+		kim, lee := b.visit(passOf(anas, 1, "Kim")), b.visit(passOf(beas, 2, "Lee"))
+		a.stop()
+		noError(t, b.LeaveRoom(t.Context(), lobby))
+		kim.ends(chat.CodeUnreachable)
+		lee.ends(chat.CodeExpired)
+		b.refuses(passOf(anas, 1, "Kim"), chat.CodeUnreachable)
+	})
+}
+
 func TestAPhoneIsPresentOnlyUnderTheMemberThatServesIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

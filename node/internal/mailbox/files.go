@@ -79,6 +79,12 @@ func (m *Mailbox) member(d ordering.DeviceKey, id ordering.RoomID) (*replica.Roo
 	return r, k, err
 }
 
+// mayOffer reports whether d is a member, or has left and offers only the files of its own entries.
+func mayOffer(v *roomview.View, d ordering.DeviceKey, offers []Offer) bool {
+	isOfOtherDevice := func(o Offer) bool { return o.Entry.Origin.Device != d }
+	return v.Member[d] || v.HasLeft(d) && len(offers) > 0 && !slices.ContainsFunc(offers, isOfOtherDevice)
+}
+
 func (m *Mailbox) offer(
 	ctx context.Context,
 	d ordering.DeviceKey,
@@ -89,7 +95,11 @@ func (m *Mailbox) offer(
 	if len(offers) > MaxOffers || slices.ContainsFunc(offers, malformed) {
 		return reply, Malformed
 	}
-	r, k, err := m.member(d, id)
+	r := m.rooms.Room(id)
+	if r == nil || !mayOffer(r.View(), d, offers) {
+		return reply, UnknownRoom
+	}
+	k, err := m.lockRoom(id)
 	if err != nil {
 		return reply, err
 	}

@@ -23,7 +23,12 @@ const (
 // lacks any.
 func (t *route) offerFiles(ctx context.Context) (pending bool, err error) {
 	offers, err := t.offers(ctx)
-	if ask := t.ask.Swap(false); err != nil || len(offers) == 0 && !ask {
+	asksForSpace := t.ask.Swap(false)
+	if isSayingFarewell(t.room.View()) {
+		offers = slices.DeleteFunc(offers, func(o mailbox.Offer) bool { return o.Entry.Origin.Device != t.host.Device })
+		asksForSpace = false
+	}
+	if err != nil || len(offers) == 0 && !asksForSpace {
 		return false, err
 	}
 	for more := true; more; more = len(offers) > 0 {

@@ -59,6 +59,9 @@ func (t *route) exchangeMarks(ctx context.Context) {
 }
 
 func (x *markExchange) round(ctx context.Context) error {
+	if isSayingFarewell(x.room.View()) {
+		return nil
+	}
 	if err := x.fetch(ctx); err != nil {
 		return err
 	}

@@ -95,7 +95,7 @@ func (c *Uploader) Run(ctx context.Context) error {
 	for ctx.Err() == nil {
 		now := make(map[ordering.RoomID][]*route)
 		for _, r := range c.rooms.All() {
-			if v := r.View(); len(v.Mailboxes) > 0 && v.Inside() {
+			if v := r.View(); len(v.Mailboxes) > 0 && (v.Inside() || isSayingFarewell(v)) {
 				now[r.ID] = c.connect(ctx, r)
 			}
 		}
@@ -123,13 +123,18 @@ func (c *Uploader) Run(ctx context.Context) error {
 	return nil
 }
 
+// isSayingFarewell reports whether this device has left the room, and may still have files that nobody else has.
+func isSayingFarewell(v *roomview.View) bool { return v.Meta.Reason == roomview.ReasonUntold }
+
 // connect returns the routes that a room has now, and starts the new ones.
 func (c *Uploader) connect(ctx context.Context, r *replica.Room) (routes []*route) {
 	v := r.View()
 	old := c.routesOf(r.ID)
 	for _, b := range v.Mailboxes {
 		session := c.host.Connections.SessionOf(b.Device)
-		if b.Former || !slices.Contains(v.Connected, b.Device) {
+		// A device that has left no longer shares the room, so View.Connected does not list the mailbox.
+		isConnected := slices.Contains(v.Connected, b.Device) || isSayingFarewell(v) && session != 0
+		if b.Former || !isConnected {
 			continue
 		}
 		isSame := func(t *route) bool { return t.mailbox == b.Device && t.session == session && t.room == r }
@@ -262,8 +267,8 @@ func (t *route) syncOnce(ctx context.Context) (pending bool, err error) {
 		return false, ctx.Err()
 	}
 	pending, err = t.offerFiles(ctx)
-	if err != nil {
-		return false, err
+	if err != nil || isSayingFarewell(t.room.View()) { // a mailbox takes nothing else from a former member
+		return pending, err
 	}
 	early, err := t.sendReleases(ctx)
 	if err != nil {

@@ -101,6 +101,9 @@ type addressBook struct {
 	// lapsed has the addresses that have expired by a date that may be wrong, oldest first. They stay on the disk, and
 	// return if the date goes back. It needs changing.
 	lapsed []*address
+	// formerlyServed maps other members' secrets to the local address that admitted them until this node lost the room. It
+	// needs table.mu.
+	formerlyServed map[string]*address
 }
 
 func (b *addressBook) loadAddresses(ctx context.Context) error {
@@ -418,9 +421,24 @@ func (b *addressBook) hasAddressOf(room ordering.RoomID, now time.Time) bool {
 	})
 }
 
+// noteFormerlyServed records that a page used secret, if that is another member's and a has lost its room. The caller must
+// hold b.table.mu.
+func (b *addressBook) noteFormerlyServed(secret string, a *address) {
+	if secret == a.Secret || !b.hasLostRoom(a) {
+		return
+	}
+	if b.formerlyServed == nil {
+		b.formerlyServed = make(map[string]*address)
+	}
+	b.formerlyServed[secret] = a
+}
+
 // whyClosed returns the error for a secret that addressFor rejects. The secret has not expired if it is still valid
-// at another member. The caller must hold b.table.mu.
+// at another member, or if this node cannot know because it has lost the room. The caller must hold b.table.mu.
 func (b *addressBook) whyClosed(secret string, now time.Time) error {
+	if a := b.formerlyServed[secret]; a != nil && b.hasLostRoom(a) {
+		return errNotServing
+	}
 	for id, rm := range b.table.served {
 		if r := b.rooms.Room(id); r != nil && rm.opensElsewhere(r.View(), secret, now) {
 			return errNotServing

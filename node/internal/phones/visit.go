@@ -410,6 +410,9 @@ func (vs *visits) endVisits(now time.Time) {
 		if vs.book.addressFor(secret, now) != nil {
 			continue
 		}
+		for x := range open {
+			vs.book.noteFormerlyServed(secret, x.address)
+		}
 		why := vs.book.whyClosed(secret, now)
 		for x := range open {
 			x.end(why)
