@@ -167,6 +167,28 @@ func TestFileThatIsSentBeforeLeavingPassesThroughAMailbox(t *testing.T) {
 	})
 }
 
+func TestLeaverHandsOverAFileToAMemberWhoHasReturnedSince(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		ana.expel(cid, ana, bob, cid)
+		switchOff(ana, bob, cid)
+		var id string
+		bob.workAlone(func() {
+			id = bob.sends("bye.bin", video, "").ID
+			noError(t, bob.LeaveRoom(t.Context(), lobby))
+		})
+		switchOn(ana, cid)
+		cid.join(ana.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		switchOff(ana, cid)
+		switchOn(bob, cid)
+		time.Sleep(3 * meetingTime)
+		cid.receives(id, video)
+	})
+}
+
 func TestLeaverHandsOverAFileWhoseOnlyCarrierHasLeft(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
