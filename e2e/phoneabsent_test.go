@@ -91,3 +91,21 @@ func TestAnOlderMessageAboveThePhonesScreenStaysUnread(t *testing.T) {
 	bia.sees(row("The mill is closed"))
 	bia.do("holds", `!document.querySelector(".badge")`)
 }
+
+func TestAMessageThatWasWrittenOfflineLeavesTheBacklogUnread(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	far := h.village.laptop(2)
+	bia := far.browser("chromium").joins(h.address, "Bia")
+	h.ana.writes("Good morning")
+	bia.sees(row("Good morning"))
+	far.plug(false)
+	bia.sees(saying("heading", "Connecting"))
+	bia.writes("I am on the train")
+	for i := range 40 {
+		h.ana.writes(fmt.Sprint("Item ", i))
+	}
+	far.plug(true)
+	h.ana.hearsFrom("Bia", "I am on the train")
+	bia.do("holds", `Number(document.querySelector(".down .badge")?.textContent) > 10`)
+}

@@ -343,6 +343,8 @@ const (
 	Info            = "Message info"
 	InfoImported    = "This message was imported, so Tertulia cannot check who wrote it."
 	TentativeAbout  = "A dotted line under the time means that the message may still move in the conversation. The order becomes final when enough members are online together. Delivery does not wait for that."
+	InfoStranded    = "Nobody is known to have this message. Because you were removed, it may never arrive."
+	InfoRemoved     = "Because you were removed, this computer no longer learns who has this message, or its final position."
 	InfoLate        = "This message reached the others late, so it stands below messages that its author had not seen."
 	InfoDelivered   = "Everybody has this message."
 	InfoDeleted     = "The deletion has reached everybody."

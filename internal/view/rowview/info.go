@@ -54,6 +54,19 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 	return words
 }
 
+// InfoTextIn is like InfoText for a message of the room r. It promises a removed user no progress.
+func InfoTextIn(lang locale.Language, info *chat.Info, r *chat.Room) string {
+	m := &info.Message
+	isRemoved := r.Waiting.Reason == chat.WaitRemoved
+	switch {
+	case !isRemoved || !info.Signed:
+		return InfoText(lang, info)
+	case m.Mine && !roomtext.Delivered(m):
+		return lang.Tr(phrase.InfoStranded)
+	}
+	return lang.Tr(phrase.InfoRemoved)
+}
+
 // deletionText describes which members are not known to have the deletion of a message.
 func deletionText(lang locale.Language, missing []string) string {
 	if len(missing) == 0 {

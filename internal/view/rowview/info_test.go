@@ -153,3 +153,14 @@ func allFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fac
 	plain, details := InfoFacts(lang, info, now)
 	return append(plain, details...)
 }
+
+func TestInfoPromisesARemovedUserNoDelivery(t *testing.T) {
+	info := chat.Info{Signed: true, Missing: []string{"Ana"}, Message: chat.Message{Kind: chat.KindText, Mine: true, Received: 1}}
+	removed := &chat.Room{Waiting: chat.Waiting{Reason: chat.WaitRemoved}}
+	if got := InfoTextIn(locale.English, &info, removed); got != phrase.InfoStranded {
+		t.Errorf("an undelivered message has the text %q", got)
+	}
+	if got := InfoTextIn(locale.English, &info, &chat.Room{}); got != InfoText(locale.English, &info) {
+		t.Errorf("a member's message has the text %q", got)
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
@@ -24,7 +25,8 @@ func (d *Dialogs) ShowInfo(room string, m *chat.Message) {
 			return
 		}
 		facts, details := rowview.InfoFacts(kit.Lang(), &info, d.Calls.Now())
-		s := d.showFacts(rowview.InfoText(kit.Lang(), &info), facts, details)
+		words := rowview.InfoTextIn(kit.Lang(), &info, roomtext.RoomIn(d.Rooms(), room))
+		s := d.showFacts(words, facts, details)
 		s.OnHide = func() { d.reread = nil }
 		d.reread = func() {
 			present.Fetch(d.Calls, read, func(now chat.Info, err error) {

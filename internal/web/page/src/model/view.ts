@@ -116,6 +116,8 @@ function applyChanges(view: View) {
     update({ docked: (view.docked.list ?? []).flatMap((card) => (typeof card === "string" ? (cardOf(card) ?? []) : card)) });
   update({ online: true, rooms: view.rooms ? (view.rooms.list ?? []) : state.rooms });
   update({ aim: view.aim ?? state.aim, read: view.read ?? state.read });
+  // Scrolling to a message that was written offline would mark as read all that has arrived meanwhile.
+  if (view.aim?.kind === "unread") update({ seeksEnd: false });
   if (view.rows)
     for (const { card } of state.rows) if (card?.late) miss(state.head.room ?? "", card.id, card.warning ?? "", card.title);
   expireMissed();
