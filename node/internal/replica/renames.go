@@ -156,7 +156,8 @@ func (ls *lines) settleNames(ctx context.Context, w *storage.Write, people []ord
 	for _, person := range people {
 		records := ls.recordsOf(person)
 		isRestored := len(records) == 1 && countChains(ls.state.core.Graph())[records[0].Device] > 1
-		if len(records) < 2 && !isRestored {
+		mayBeOutOfOrder := isRestored || len(w.Opened) > 0 // a line may be decrypted after later ones
+		if len(records) < 2 && !mayBeOutOfOrder {
 			continue
 		}
 		latest, err := ls.latestRename(ctx, person)
