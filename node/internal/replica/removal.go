@@ -52,33 +52,35 @@ func (s *strangers) pushRemovals() {
 		if removed && at.Origin.Device == s.state.device && s.state.isRemoved() {
 			continue // this device's own removal may have overruled that one
 		}
-		if removed {
+		leave, hasLeft := g.Departure(d)
+		switch {
+		case removed && s.pushRemoval(at, d):
 			s.expelled[d] = p.Session
-			s.pushRemoval(at, d)
 			if s.state.keepsRoom() {
 				s.onRemovedPeer(d, at)
 			}
-		} else if at, left := g.Departure(d); left {
+		case !removed && hasLeft && s.pushEntry(leave, d):
 			s.expelled[d] = p.Session
-			s.pushEntry(at, d)
 		}
 	}
 }
 
-// pushRemoval pushes a removal to a device, after the appointments that gave its author the right to it.
-func (s *strangers) pushRemoval(removal ordering.Ref, to ordering.DeviceKey) {
+// pushRemoval pushes a removal to a device, after the appointments that gave its author the right to it. Its result is that of pushEntry.
+func (s *strangers) pushRemoval(removal ordering.Ref, to ordering.DeviceKey) bool {
 	for _, appointment := range s.state.core.Graph().Appointments(removal, maxIntroduction) {
 		s.pushEntry(appointment, to)
 	}
-	s.pushEntry(removal, to)
+	return s.pushEntry(removal, to)
 }
 
-// pushEntry pushes the single-entry run identified by at to the given devices. If the run cannot be read from
-// disk, the next connection retries.
-func (s *strangers) pushEntry(at ordering.Ref, to ...ordering.DeviceKey) {
-	if run, found := s.readEntry(at); found {
+// pushEntry pushes the single-entry run identified by at to the given devices. It returns false if the run is not on
+// disk. An entry that has just arrived is in the graph before it is on disk, so the caller must try again at the next reconcile.
+func (s *strangers) pushEntry(at ordering.Ref, to ...ordering.DeviceKey) bool {
+	run, found := s.readEntry(at)
+	if found {
 		s.pushRun(run, to...)
 	}
+	return found
 }
 
 func (s *strangers) pushRun(run ordering.Run, to ...ordering.DeviceKey) {
