@@ -204,6 +204,14 @@ func (m *membership) unrevokedInvites() (list []Invite) {
 	return list
 }
 
+// PredatesApproval reports whether the room needs an administrator's approval, and the invite with the given key was made
+// without that rule in its causal past. A member that has the invite but not the rule still admits its holders.
+func (g *Graph) PredatesApproval(key ordering.InviteKey) bool {
+	m := g.members
+	at := m.find(m.all, key)
+	return at >= 0 && m.adminsAdmit(m.all) && !m.adminsAdmit(m.list[at].past)
+}
+
 // LostInvite is an invite that a removal has ended before it was used up.
 type LostInvite struct {
 	ordering.Invite

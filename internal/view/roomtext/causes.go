@@ -187,7 +187,8 @@ func withConflicts(lang locale.Language, banner string, warnings []chat.Warning,
 	for _, w := range warnings {
 		needsInvite := w.Kind == chat.WarnUninvited || w.Kind == chat.WarnInviteEnded
 		mayInvite := needsInvite && MayInvite(r)
-		concernsUser := r.Admin || mayInvite || w.Kind == chat.WarnLateRefusal || w.Kind == chat.WarnReordered
+		concernsAll := w.Kind == chat.WarnStray || w.Kind == chat.WarnLateRefusal || w.Kind == chat.WarnReordered
+		concernsUser := concernsAll || r.Admin || mayInvite
 		if text := conflictPhrases[w.Kind]; text != "" && w.RoomID == r.ID && concernsUser {
 			banner += "\n" + lang.Tr(text, locale.Args{"Names": markup.VisibleLine(lang.Names(w.Members))})
 		}

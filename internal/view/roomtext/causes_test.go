@@ -94,11 +94,11 @@ func TestTheBannerNamesTheMailboxThatAMessageWaitsFor(t *testing.T) {
 	}
 }
 
-func TestOnlyAnAdministratorsBannerNamesAStray(t *testing.T) {
+func TestEveryMembersBannerNamesAStray(t *testing.T) {
 	v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnStray, RoomID: "a", Members: []string{"Eve"}}}}
 	for _, isAdmin := range []bool{true, false} {
 		room := chat.Room{ID: "a", State: chat.Joined, Members: 3, Admin: isAdmin}
-		if banner, _ := RoomTexts(locale.English, &v, &room); strings.HasPrefix(banner, "Eve joined") != isAdmin {
+		if banner, _ := RoomTexts(locale.English, &v, &room); !strings.HasPrefix(banner, "Eve was let in") {
 			t.Errorf("with Admin %t, the banner is %q", isAdmin, banner)
 		}
 	}

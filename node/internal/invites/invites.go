@@ -167,8 +167,8 @@ func (r Manager) OpenInvite(
 	for _, open := range slices.Backward(standing) {
 		known, own := secrets[open.Key]
 		unlimited := open.Uses == 0 && o.Uses == 0
-		reusable := own && unlimited && r.lasts(open, o.Expires)
-		if reusable && !slices.Contains(not, open.Key) && !r.missesRemoval(ctx, open.Key) {
+		reusable := own && unlimited && r.lasts(open, o.Expires) && !slices.Contains(not, open.Key)
+		if reusable && !r.missesRemoval(ctx, open.Key) && !r.predatesApproval(ctx, open.Key) {
 			return open.Invite, known, nil
 		}
 	}
@@ -198,6 +198,13 @@ func (r Manager) missesRemoval(ctx context.Context, key ordering.InviteKey) bool
 		})
 	})
 	return misses || err != nil
+}
+
+// predatesApproval reports whether a member who was away could admit the holder of an invite without the approval that the
+// room requires. Such a member does not know a new invite either.
+func (r Manager) predatesApproval(ctx context.Context, key ordering.InviteKey) bool {
+	predates, err := replica.Inspect(ctx, r.Room, func(c *core.Core) bool { return c.Graph().PredatesApproval(key) })
+	return predates || err != nil
 }
 
 // lasts reports whether i expires at about the same time as a new invite with the given lifetime would.

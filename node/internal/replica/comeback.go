@@ -69,6 +69,10 @@ func (r *Room) admitAgain(c Joiner, answer chan<- wire.JoinReply) {
 		answer <- wire.JoinReply{Refused: wire.RefusedDeclined}
 		return
 	}
+	if r.core.Graph().HasRule(ordering.Ask) {
+		r.admitByInvite(c, answer)
+		return
+	}
 	problem := r.core.Graph().CheckInvite(c.Invite, r.device, c.Device, r.Host.Now().UnixMilli())
 	if problem == "" && r.Host.Mailbox { // a mailbox cannot write entries (M1)
 		problem = dag.NeedsCreator
@@ -96,9 +100,9 @@ func (s *strangers) pushReadmissions(v *roomview.View) {
 		session := s.Host.Connections.SessionOf(d)
 		admit := g.NewestAdmission(d)
 		isByOwner := v.FirstOf(admit.Origin.Device) == v.FirstOf(d)
-		if isByOwner && session != 0 && session != s.readmitted[d] {
+		isDue := isByOwner && session != 0 && session != s.readmitted[d]
+		if isDue && s.pushEntry(admit, d) {
 			s.readmitted[d] = session
-			s.pushEntry(admit, d)
 		}
 	}
 }

@@ -87,7 +87,7 @@ func (q *requests) countOpen() (count int) {
 // answer once the request is durable. late says that the invite has expired.
 func (q *requests) record(c Joiner, old *request, late bool, answer chan<- wire.JoinReply) {
 	reply := func(kept bool) { answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator, Kept: kept} }
-	x := request{Joiner: c, departure: departureOf(q.state.core.Graph(), c.Device), late: late}
+	x := request{Joiner: c, departure: endedBy(q.state.core.Graph(), c), late: late}
 	if old != nil {
 		isRenamed := c.person != "" && c.person != old.person
 		waitsLonger := c.waits && !old.waits // a member that runs an earlier version forwards a request without the flag

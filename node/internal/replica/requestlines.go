@@ -32,7 +32,7 @@ const (
 // request is the state of one device's request to join with one invite.
 type request struct {
 	Joiner
-	departure ordering.Hash      // the entry by which the device had left or was removed when it asked, or zero
+	departure ordering.Hash      // the result of endedBy when the device asked
 	revision  uint8              // counts the changes of the name and of withdrawn
 	withdrawn bool               // the newcomer no longer wants to join
 	late      bool               // the invite had expired when another device forwarded the request
@@ -132,8 +132,21 @@ func departureOf(g *dag.Graph, d ordering.DeviceKey) ordering.Hash {
 	return at.Hash
 }
 
+// endedBy returns the entry by which the device of c has left or was removed, or zero. If the graph lacks the Leave entry of a
+// returning device, it returns the Admit entry that the device says it has ended.
+func endedBy(g *dag.Graph, c Joiner) ordering.Hash {
+	if isAdmitted(g, c.Device) {
+		return c.ended
+	}
+	return departureOf(g, c.Device)
+}
+
 // isSettled reports whether the device has been admitted since it made the request.
 func (x *request) isSettled(g *dag.Graph) bool {
+	namesNewestAdmit := x.departure != ordering.Hash{} && x.departure == g.NewestAdmission(x.Device).Hash
+	if _, isRemoved := g.Removal(x.Device); namesNewestAdmit && !isRemoved {
+		return false
+	}
 	return isAdmitted(g, x.Device) || departureOf(g, x.Device) != x.departure
 }
 
