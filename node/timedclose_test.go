@@ -277,3 +277,27 @@ func TestOnlyALongPollWaitsForAbsentVotersInARoomWithPhones(t *testing.T) {
 		})
 	}
 }
+
+func TestAPhonesVoteFromBeforeTheDeadlineCountsUntilThePollIsClosed(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := hosts(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		kim := bob.visit(passOf(bob.openPhones(), 1, "Kim"))
+		deadline := time.Now().Add(time.Minute)
+		spec := &chat.CardSpec{Type: chat.CardPoll, Title: "Lunch?", Options: []string{"Soup", "Salad"}, Until: deadline}
+		id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: spec}))(t).ID
+		bob.card(id)
+		switchOff(ana)
+		time.Sleep(2 * time.Minute)
+
+		vote := chat.Draft{Room: lobby, Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{2}}}
+		vote.Written = deadline.Add(time.Second)
+		_, err := bob.Send(kim.ctx, vote)
+		wantCode(t, err, chat.CodeExpired)
+		vote.Written = deadline.Add(-time.Second)
+		must(bob.Send(kim.ctx, vote))(t)
+		switchOn(ana)
+		ana.untilCard(id, "the vote is counted", func(c chat.Card) bool { return c.Closed && c.Items[1].Count == 1 })
+	})
+}

@@ -157,8 +157,9 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 		m.Counter = b.Counter(by.Key, &m, made)
 		over := !b.Until().IsZero() && !k.host.Now().Before(b.Until())
 		switch {
-		case over && m.Do == chat.DoVote:
+		case over && m.Do == chat.DoVote && !made.Before(b.Until()):
 			return card.ErrLate
+		case over && m.Do == chat.DoVote: // a phone has cast it in time, without a connection; it counts until the close
 		case over && m.Do != chat.DoClose:
 			return chat.Errorf(chat.CodeExpired, "The closing time has passed.")
 		case len(m.Encode()) > ordering.MaxText:
