@@ -100,3 +100,25 @@ func TestReadMarksAreLeftAtAMailboxOnlyOnce(t *testing.T) {
 		}
 	})
 }
+
+func TestMembersWhoMeetOnlyTheMailboxLearnOfEachOthersPagesForPhones(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := hosts(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		_, link := postOffice(t, "box")
+		ana.uses(link, false, bob)
+		switchOff(bob)
+		noError(t, ana.SetRule(t.Context(), lobby, chat.RulePhones, true))
+		address := ana.openPhones()
+		time.Sleep(meetingTime)
+		switchOff(ana)
+
+		bob.workAlone(func() {
+			bob.untilOpens(address)
+			time.Sleep(meetingTime)
+		})
+		switchOn(ana)
+		ana.until("phones are told of the other computer", func() bool { return len(ana.OfflinePageServers(t.Context(), lobby)) == 1 })
+	})
+}

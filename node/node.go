@@ -295,6 +295,8 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	}
 	n.history.Complete = n.completeRoom
 	n.eraser.HasServed = n.phones.HasServed
+	n.phones.OnLastingChange = n.courier.MarksChanged
+	n.courier.Notices = n.phones
 	n.phones.LinkOf = n.mailbox.LinkOf
 	if n.cfg.sockets != nil {
 		n.phones.Listener.Bind = n.cfg.sockets.Listen

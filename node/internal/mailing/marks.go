@@ -4,24 +4,39 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"slices"
 	"time"
 
 	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/mailbox"
 	"tertulia/node/internal/receipts"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
 
-// markExchange fetches the read marks at a mailbox once per connection, and leaves new ones there (M15).
+// markExchange fetches the read marks and the notices at a mailbox once per connection, and leaves new ones there (M15).
 type markExchange struct {
 	*route
 	isFetched bool
-	unread    []mailbox.Marks // fetched, but the room cannot use all of them yet
-	known     replica.MarkSet // the marks that were fetched or left on this connection
+	unread    []mailbox.Marks        // fetched, but the room cannot use all of them yet
+	known     replica.MarkSet        // the marks that were fetched or left on this connection
+	notices   map[ordering.Hash]bool // likewise, the digests of the notices
 }
 
-// MarksChanged tells the room's mailboxes of new read marks. It never blocks.
+// maxNotices is the part of mailbox.MaxMarks that the notices may take, in bytes.
+const maxNotices = mailbox.MaxMarks / 2
+
+// Notices gives access to the members' notices about phones.
+type Notices interface {
+	// NoticesForMailbox encodes the notices of a room into at most limit bytes. A digest identifies the part of a notice that
+	// outlasts its device's session.
+	NoticesForMailbox(v *roomview.View, limit int) (encoded []byte, digests []ordering.Hash)
+	// ReceiveMailedNotices handles the result of NoticesForMailbox on the device from.
+	ReceiveMailedNotices(room ordering.RoomID, from ordering.DeviceKey, encoded []byte) (digests []ordering.Hash)
+}
+
+// MarksChanged tells the room's mailboxes of new read marks or notices. It never blocks.
 func (c *Uploader) MarksChanged(r *replica.Room) {
 	for _, t := range c.routesOf(r.ID) {
 		t.marksDue.Wake()
@@ -31,7 +46,7 @@ func (c *Uploader) MarksChanged(r *replica.Room) {
 // exchangeMarks runs a markExchange until ctx is done. The pause between two rounds grows with the number of connected
 // devices, so that a mailbox gets about one call a second from all of them.
 func (t *route) exchangeMarks(ctx context.Context) {
-	x := markExchange{route: t, known: make(replica.MarkSet)}
+	x := markExchange{route: t, known: make(replica.MarkSet), notices: make(map[ordering.Hash]bool)}
 	for retryDelay := minResyncDelay; ; {
 		select {
 		case <-ctx.Done():
@@ -67,17 +82,21 @@ func (x *markExchange) round(ctx context.Context) error {
 	}
 	var unread []mailbox.Marks
 	for _, m := range x.unread {
-		retry, err := x.room.ReceiveSealedMarks(ctx, m.Device, m.Sealed, x.known)
+		notices, retry, err := x.room.ReceiveSealedMarks(ctx, m.Device, m.Sealed, x.known)
 		if err != nil {
 			return err
 		}
+		x.noteNotices(x.Notices.ReceiveMailedNotices(x.room.ID, m.Device, notices))
 		if retry {
 			unread = append(unread, m)
 		}
 	}
 	x.unread = unread
 
-	sealed, sent, err := x.room.SealMarks(ctx, x.known, mailbox.MaxMarks)
+	encoded, digests := x.Notices.NoticesForMailbox(x.room.View(), maxNotices)
+	isNew := func(digest ordering.Hash) bool { return !x.notices[digest] }
+	notices := replica.MailedNotices{Encoded: encoded, HasNews: slices.ContainsFunc(digests, isNew)}
+	sealed, sent, err := x.room.SealMarks(ctx, x.known, notices, mailbox.MaxMarks)
 	if sealed == nil {
 		return err
 	}
@@ -85,7 +104,14 @@ func (x *markExchange) round(ctx context.Context) error {
 		return err
 	}
 	maps.Copy(x.known, sent)
+	x.noteNotices(digests)
 	return nil
+}
+
+func (x *markExchange) noteNotices(digests []ordering.Hash) {
+	for _, digest := range digests {
+		x.notices[digest] = true
+	}
 }
 
 // fetch downloads the marks at the mailbox, unless it has done so.

@@ -37,6 +37,8 @@ const (
 // refer to (M7), and the releases that allow erasing deleted messages (M8). It also queries whether they are
 // full (M9), and exchanges read marks through them (M15).
 type Uploader struct {
+	Notices Notices // must be set before Run is called
+
 	host   *host.Host
 	rooms  *registry.Registry
 	cache  *filecache.Cache

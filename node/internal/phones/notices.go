@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -99,6 +100,9 @@ func read(room ordering.RoomID, m *ordering.Notice) (*notice, ordering.Reason) {
 
 // noticeExchange signs this device's notices, and receives, stores and relays those of the other members.
 type noticeExchange struct {
+	// OnLastingChange is called when a room has a notice that a mailbox should get. It must not block. Set it before Run.
+	OnLastingChange func(*replica.Room)
+
 	host    *host.Host
 	rooms   *registry.Registry
 	table   *roomTable
@@ -140,6 +144,7 @@ func (e *noticeExchange) HandleNotice(from ordering.DeviceKey, id ordering.RoomI
 	}
 	if m.Device != e.host.Device && n.mustReplaceStored(old) {
 		e.store(id, m)
+		e.OnLastingChange(r)
 	}
 }
 
@@ -195,13 +200,8 @@ func noticeKey(room ordering.RoomID, d ordering.DeviceKey) string {
 func (e *noticeExchange) loadNotices(ctx context.Context) error {
 	kept, err := e.host.Store.Settings(ctx, host.SettingNotice)
 	for _, b := range kept {
-		frame, _ := wire.Decode(b) // skip an unreadable notice; peers resend it
-		if f, ok := frame.(*wire.Room); ok {
-			if m, ok := f.Msg.(*ordering.Notice); ok {
-				if n, _ := read(f.Room, m); n != nil {
-					e.restore(e.table.roomOf(f.Room), n)
-				}
-			}
+		if room, n := decodeNotice(b); n != nil { // peers resend an unreadable notice
+			e.restore(e.table.roomOf(room), n)
 		}
 	}
 	return err
@@ -257,6 +257,9 @@ func (e *noticeExchange) sign(rm *room, v *roomview.View, now time.Time) {
 	rm.notices[e.host.Device] = own
 	if own.hasOtherRequests(old) {
 		e.store(rm.id, own.Notice)
+	}
+	if r := e.rooms.Room(rm.id); r != nil && own.mustReplaceStored(old) {
+		e.OnLastingChange(r)
 	}
 }
 

@@ -25,6 +25,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 )
 
@@ -127,6 +128,8 @@ func Load(
 		unsaved:   s.unsaved,
 		wake:      s.wake,
 		announced: s.addressBook.announced,
+
+		OnLastingChange: func(*replica.Room) {},
 	}
 	s.tunnelGate = &tunnelGate{
 		host:     h,
