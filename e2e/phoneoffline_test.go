@@ -161,6 +161,22 @@ func TestAnOfflinePageCatchesUpWithoutAReloadAndIsErasedOnRemoval(t *testing.T) 
 	p.erases("For members only")
 }
 
+func TestARemovedPersonIsShownWhatTheyWroteWithoutAConnection(t *testing.T) {
+	t.Parallel()
+	h := newSecureHall(t)
+	h.ana.writes("For members only")
+	p := h.joins(h.address, "Bia")
+	p.stores("For members only")
+	h.stop(p)
+	p.writes("The key is under the pot")
+	h.start("--web", "127.0.0.1:0") // the page cannot reach this address
+	h.host.command("members", "remove", "lobby", "Bia")
+	h.host.stop()
+	h.start()
+	p.sees(saying("status", "You were removed"))
+	p.sees(wording("The key is under the pot"))
+}
+
 func TestOwnersPageSwitchesConversationsOffline(t *testing.T) {
 	t.Parallel()
 	h := newSecureHall(t)

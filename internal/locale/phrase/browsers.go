@@ -113,6 +113,7 @@ const (
 
 // No computer serves a page.
 const (
+	RemovedUnsent   = "These messages were not sent:"
 	SignedOutUnsent = "Messages that this browser had not sent yet are discarded."
 	AnywhereAllOff  = "The computers that serve this conversation are off, or have stopped the code. This page keeps trying."
 )

@@ -757,7 +757,7 @@ const (
 	Uninvited       = "New messages no longer reach {{.Names}}: they joined through a member who had already been removed. Send them a new invite, or have an admin remove them."
 	Reinstated      = "The removal of {{.Names}} no longer counts, so they get all messages again. The computer that made the removal lost its rights in the meantime, or another admin disagreed. You can repeat the removal under Conversation info."
 	LateRefusal     = "You refused the request of {{.Names}}, but had already accepted it on another computer. The conversation goes on until you leave it."
-	StrayJoined     = "{{.Names}} joined through a member who has been removed, with an invite that was no longer valid, or without approval, or was refused later. Under Conversation info, remove this member, or compare codes if you know who it is."
+	StrayJoined     = "{{.Names}} was let in by a computer that had missed an admin’s decision, such as a refusal or a revoked invite, and can read everything. Under Conversation info, an admin can remove this member. If you know who it is, compare codes."
 )
 
 // Texts about phone users and the addresses through which they join.

@@ -287,9 +287,12 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	}
 }
 
-// deserted reports whether m has no pending recipient: the user is alone in a group, or the last other member has left
-// since m was written.
+// deserted reports whether m has no pending recipient: the user was removed or is alone in a group, or the last other member
+// has left since m was written.
 func (l MessageRange) deserted(m *chat.Message) bool {
+	if l.Room.Waiting.Reason == chat.WaitRemoved {
+		return true
+	}
 	if l.Room.Members != 1 || m.Position == "" { // a message without a position is not stored yet
 		return false
 	}

@@ -11,6 +11,7 @@ var claimWords = map[string]string{
 	"ClaimConfirmed":    phrase.ClaimConfirmed,
 	"ClaimLost":         phrase.ClaimLost,
 	"ClaimNumber":       phrase.ClaimNumber,
+	"RemovedUnsent":     phrase.RemovedUnsent,
 	"SignedOutUnsent":   phrase.SignedOutUnsent,
 	"AnywhereAllOff":    phrase.AnywhereAllOff,
 	"AnywhereLater":     phrase.AnywhereLater,

@@ -1,8 +1,9 @@
-// Carries the user's identity and unsent draft to another server in the URL, because browser storage is separate for each origin.
+// Carries the user's identity, unsent draft and notices about votes to another server in the URL, because browser storage is separate for each origin.
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { keyName, parseCode } from "../net/code";
 import type { Door, Server } from "../protocol";
 import { savedText, saveText } from "./compose";
+import { miss, missedIn } from "./missed";
 import { chooseShelf, common, saved } from "./saved";
 import { state } from "./state";
 
@@ -33,6 +34,15 @@ function parseServers(text: string | null): Server[] {
   }
 }
 
+/** Parses the notices about votes in a URL, as pairs of a card and a text. */
+function parseMissed(text: string | null): [string, string][] {
+  try {
+    return (JSON.parse(text ?? "") as unknown[][]).map(([card, notice]) => [String(card), String(notice)]);
+  } catch {
+    return [];
+  }
+}
+
 /** Records a move, and returns the URL for continuing at `server`. The identity is in the fragment, which browsers never send. */
 export function addressAt(server: Server, secret: string, from: Server): string {
   addFormer([from, server]);
@@ -40,6 +50,7 @@ export function addressAt(server: Server, secret: string, from: Server): string 
   person.set("draft", savedText(state.head.room));
   person.set("former", JSON.stringify(formerServers()));
   person.set("others", JSON.stringify(saved.get("others") ?? []));
+  person.set("missed", JSON.stringify(missedIn(state.head.room ?? "").map(({ card, text }) => [card, text])));
   person.set("roomId", state.door?.roomId ?? "");
   person.set("room", state.door?.room ?? "");
   if (server.mailbox) person.set("mailbox", "1");
@@ -78,6 +89,7 @@ export function choosePerson(secret: string, room: string): void {
     for (const name of identity) saved.set(name, carried.get(name) || undefined);
     const draft = carried.get("draft");
     if (draft) saveText(room, draft);
+    for (const [card, text] of parseMissed(carried.get("missed"))) miss(room, card, text);
     addFormer(parseServers(carried.get("former")));
     if (!saved.get("others")) saved.set("others", parseServers(carried.get("others")));
   } else chooseShelf(common.get(`shelf/${secret}`) ?? room);

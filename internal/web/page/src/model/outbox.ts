@@ -200,6 +200,10 @@ export function unsent(): Item[] {
   return items.filter((item) => item.draft.kind === "text" && item.draft.room === state.head.room && !item.hasRow && shown(item));
 }
 
+/** Returns the text or the file name of each message that no node has accepted. */
+export const unsentTexts = (): string[] =>
+  items.flatMap(({ draft, file, taken }) => (draft.kind === "text" && !taken && (draft.text || file?.name)) || []);
+
 /** Returns the user's moves that the card may not reflect yet. */
 export const movesOn = (card: string): Move[] =>
   items.flatMap(({ draft, taken }) => (draft.replyTo === card && (!taken || Date.now() - taken < moveMs) && draft.move) || []);

@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Handover, handoverAddress } from "../model/hall";
 import { claim, enterAs, forget } from "../model/link";
+import { unsentTexts } from "../model/outbox";
 import { common, saved } from "../model/saved";
 import { state, update } from "../model/state";
 import { onLocalNetwork, parseCode } from "../net/code";
@@ -59,6 +60,7 @@ export function Door() {
           </button>
         )}
         {stage === "ended" && state.discardedUnsent && <p class="muted">{t("SignedOutUnsent")}</p>}
+        {stage === "ended" && state.declined && <Unsent />}
         {stage === "ended" && state.signedOut && (
           <button type="button" class="button" onClick={forget}>
             {t("SignInAgain")}
@@ -72,6 +74,22 @@ export function Door() {
         )}
       </div>
     </main>
+  );
+}
+
+/** Shows a removed person the messages that they wrote without a connection, so that they can send them another way. */
+function Unsent() {
+  const texts = unsentTexts();
+  if (texts.length === 0) return null;
+  return (
+    <section>
+      <h2>{t("RemovedUnsent")}</h2>
+      {texts.map((text) => (
+        <p key={text} dir="auto">
+          {text}
+        </p>
+      ))}
+    </section>
   );
 }
 
