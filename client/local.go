@@ -17,6 +17,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/file/bounded"
 	"tertulia/internal/text/charset"
+	"tertulia/storage/filelock"
 )
 
 const maxAddrBytes = 4096 // size limit of the file DIR/api
@@ -76,11 +77,35 @@ func LocalAddress(dir string) (string, error) {
 	return address, nil
 }
 
+// isIdle reports whether it is certain that no node holds the lock of dir. The file DIR/api is then left over from a
+// crash, or was copied from another directory, whose node must not get the calls.
+func isIdle(dir string) bool {
+	lock, err := os.OpenFile(filepath.Join(dir, "lock"), os.O_RDWR, 0)
+	if errors.Is(err, fs.ErrNotExist) { // backup tools may skip lock files
+		_, err := os.Stat(filepath.Join(dir, "tertulia.db"))
+		return err == nil
+	}
+	if err != nil {
+		return false
+	}
+	defer lock.Close()
+	if filelock.Lock(lock) != nil {
+		return false
+	}
+	_ = filelock.Unlock(lock) // closing the file releases the lock too
+	return true
+}
+
+var errIdle = errors.New("client: no process holds the lock of the data directory")
+
 func readAddress(dir string) (address, tokenFile string, err error) {
 	name := filepath.Join(dir, "api")
 	info, err := os.Stat(name)
 	if err != nil {
 		return "", "", err
+	}
+	if isIdle(dir) {
+		return "", "", errIdle
 	}
 	if info.Size() > maxAddrBytes {
 		return "", "", fmt.Errorf("client: %s has %d bytes, too many for an address", name, info.Size())

@@ -17,6 +17,8 @@ import (
 	"tertulia/chat"
 	"tertulia/client"
 	"tertulia/internal/text/charset/charsettest"
+	"tertulia/storage"
+	"tertulia/storage/datakey"
 )
 
 func TestLocalFindsTheNodeOfADirectory(t *testing.T) {
@@ -42,6 +44,36 @@ func TestLocalFindsTheNodeOfADirectory(t *testing.T) {
 	if _, err := c.View(t.Context()); err != nil {
 		t.Errorf("after the node came back: %v", err)
 	}
+}
+
+func TestLocalDoesNotReachTheNodeOfWhichADirectoryIsACopy(t *testing.T) {
+	original := t.TempDir()
+	store, err := storage.Open(original, datakey.Access{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer store.Close()
+	address := apitest.Serve(t, apitest.New()).Address()
+	if err := os.WriteFile(filepath.Join(original, "api"), []byte(address), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	whole, withoutLock := t.TempDir(), t.TempDir()
+	source := os.DirFS(original)
+	err = errors.Join(os.CopyFS(whole, source), os.CopyFS(withoutLock, source), os.Remove(filepath.Join(withoutLock, "lock")))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, dir := range []string{whole, withoutLock} {
+		if _, err := client.Local(dir); chat.CodeOf(err) != chat.CodeUnreachable {
+			t.Errorf("a copy gives %v, want the error that no node runs", err)
+		}
+	}
+	c, err := client.Local(original)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.Close()
 }
 
 func TestLocalSaysHowToStartANode(t *testing.T) {

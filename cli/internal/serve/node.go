@@ -183,10 +183,12 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 		slog.Info("it runs already", "dir", cfg.Dir)
 		return nil
 	}
-	if !f.headless {
+	if !f.headless && storage.InUse(cfg.Dir) { // a copied directory has the address of the original's window
 		if raised, err := raiseWindow(ctx, cfg.Dir, link); raised || err != nil {
 			return err
 		}
+	}
+	if !f.headless {
 		if err := desktop.mayOpenWindow(); err != nil {
 			return err
 		}
