@@ -69,15 +69,16 @@ const (
 
 // The reasons of a room that Failed to be joined.
 const (
-	WaitExpired  WaitReason = "expired"        // the invite has expired
-	WaitRevoked  WaitReason = "revoked"        // the invite was revoked
-	WaitUsedUp   WaitReason = "used-up"        // the invite has no uses left
-	WaitUnknown  WaitReason = "unknown-invite" // no member knows the invite
-	WaitTooOften WaitReason = "too-often"      // this device left the room too often
-	WaitFull     WaitReason = "full"           // the room has reached its member limit
-	WaitWrong    WaitReason = "wrong-room"     // the node that answered does not have the room
-	WaitNewer    WaitReason = "newer"          // the room needs a newer version; also used while Joining
-	WaitDeclined WaitReason = "declined"       // an administrator did not let this device in
-	WaitDisk     WaitReason = "disk"           // the room could not be stored
-	WaitLeft     WaitReason = "left"           // this restored device had left after its backup, and has written messages since
+	WaitExpired    WaitReason = "expired"        // the invite has expired
+	WaitRevoked    WaitReason = "revoked"        // the invite was revoked
+	WaitUsedUp     WaitReason = "used-up"        // the invite has no uses left
+	WaitUnknown    WaitReason = "unknown-invite" // no member knows the invite
+	WaitTooOften   WaitReason = "too-often"      // this device left the room too often
+	WaitGuestLimit WaitReason = "guest-limit"    // the inviter has brought in as many devices as anybody but the creator may
+	WaitFull       WaitReason = "full"           // the room has reached its member limit
+	WaitWrong      WaitReason = "wrong-room"     // the node that answered does not have the room
+	WaitNewer      WaitReason = "newer"          // the room needs a newer version; also used while Joining
+	WaitDeclined   WaitReason = "declined"       // an administrator did not let this device in
+	WaitDisk       WaitReason = "disk"           // the room could not be stored
+	WaitLeft       WaitReason = "left"           // this restored device had left after its backup, and has written messages since
 )

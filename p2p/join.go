@@ -106,6 +106,7 @@ var refusals = []string{
 	"",                        // stands for unknown reasons from newer versions
 	wire.RefusedUnknownInvite, // the member may not have received the invite yet
 	wire.RefusedNeedsCreator,
+	wire.RefusedGuestLimit,
 	wire.RefusedFull,
 	wire.RefusedUsedUp,
 	wire.RefusedRevoked,

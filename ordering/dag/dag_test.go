@@ -729,7 +729,7 @@ func TestNonCreatorAdmitsAtMostMaxGuests(t *testing.T) {
 		bob.act(ordering.KindAdmit, ordering.Admit{Device: guest(n), Invite: key, Name: "guest"}.Encode())
 	}
 	for _, key := range []ordering.InviteKey{own, s.open} {
-		if p := bob.g.CheckInvite(key, bob.origin.Device, guest(200), 0); p != UsedUp {
+		if p := bob.g.CheckInvite(key, bob.origin.Device, guest(200), 0); p != GuestLimit {
 			t.Errorf("one more: %q", p)
 		}
 		v := bob.acting(ordering.KindAdmit, ordering.Admit{Device: guest(200), Invite: key, Name: "guest"}.Encode())

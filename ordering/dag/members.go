@@ -235,7 +235,8 @@ const (
 	Removed       InviteProblem = "removed"       // the device was removed and needs a newer administrator's invite
 	NeedsCreator  InviteProblem = "needs-creator" // only an administrator may perform this admission
 	Full          InviteProblem = "full"
-	TooOften      InviteProblem = "too-often" // the device has left and returned MaxReturns times
+	TooOften      InviteProblem = "too-often"   // the device has left and returned MaxReturns times
+	GuestLimit    InviteProblem = "guest-limit" // the inviter, or a member who brought the inviter in, has 64 guests
 )
 
 // CheckInvite returns why the member "by" may not admit device d with the invite key at time nowMS, or "" if
@@ -245,7 +246,7 @@ func (g *Graph) CheckInvite(key ordering.InviteKey, by, d ordering.DeviceKey, no
 		return p
 	}
 	if g.members.exceedsGuestLimit(g.members.all, key, by, d) {
-		return UsedUp
+		return GuestLimit
 	}
 	return ""
 }

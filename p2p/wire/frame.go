@@ -251,6 +251,7 @@ const (
 	RefusedRemoved       = "removed"       // the joiner was removed and needs a newer invite from the creator
 	RefusedNeedsCreator  = "needs-creator" // an administrator must admit the joiner
 	RefusedDeclined      = "declined"      // an administrator refused the joiner
+	RefusedGuestLimit    = "guest-limit"   // the member who is responsible for the joiner has too many guests
 	RefusedFull          = "full"
 	RefusedNotMember     = "not-member" // the node that was asked is not a member
 	RefusedMerged        = "merged"     // a linked device has moved this private room's messages to another room

@@ -56,7 +56,7 @@ func Waiting(room string, w chat.Waiting) string {
 		chat.WaitApproval, chat.WaitMailbox:
 		return joinPending(w)
 	case chat.WaitExpired, chat.WaitRevoked, chat.WaitUsedUp, chat.WaitUnknown, chat.WaitTooOften, chat.WaitFull,
-		chat.WaitWrong, chat.WaitNewer, chat.WaitDeclined, chat.WaitDisk, chat.WaitLeft:
+		chat.WaitWrong, chat.WaitNewer, chat.WaitDeclined, chat.WaitDisk, chat.WaitLeft, chat.WaitGuestLimit:
 		return joinFailed(w)
 	}
 	return unknownReason(w)
@@ -166,6 +166,9 @@ func joinFailed(w chat.Waiting) string {
 		return "The members do not know this invite." + askForInvite
 	case chat.WaitTooOften:
 		return "This device left the room too often to come back."
+	case chat.WaitGuestLimit:
+		return "Each member can bring in at most 64 computers, and that limit is reached. " +
+			"The room's creator has no such limit: ask the creator for an invite, and join while the creator is online."
 	case chat.WaitFull:
 		return "The room is full."
 	case chat.WaitWrong:

@@ -169,7 +169,7 @@ func (ds *Devices) reopenLostInvites(b devicebook.Book) {
 
 // hasEndedInvite reports whether joining a room has failed because its invite is no longer valid.
 func hasEndedInvite(v *roomview.View) bool {
-	ends := []chat.WaitReason{chat.WaitUsedUp, chat.WaitExpired, chat.WaitRevoked}
+	ends := []chat.WaitReason{chat.WaitUsedUp, chat.WaitGuestLimit, chat.WaitExpired, chat.WaitRevoked}
 	return v.Meta.State == string(chat.Failed) && slices.Contains(ends, chat.WaitReason(v.Meta.Reason))
 }
 

@@ -33,7 +33,7 @@ type RetrySchedule struct {
 // mayBeAdmittedLater reports whether this device's join has failed for a reason that an admission can overtake. Only the
 // room's goroutine may call it.
 func (r *shared) mayBeAdmittedLater() bool {
-	reasons := []chat.WaitReason{chat.WaitDeclined, chat.WaitExpired, chat.WaitRevoked, chat.WaitUsedUp}
+	reasons := []chat.WaitReason{chat.WaitDeclined, chat.WaitExpired, chat.WaitRevoked, chat.WaitUsedUp, chat.WaitGuestLimit}
 	return r.meta.State == string(chat.Failed) && slices.Contains(reasons, chat.WaitReason(r.meta.Reason))
 }
 
