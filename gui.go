@@ -49,6 +49,7 @@ const windowGarbage = 40
 // addWindow registers the GUI's entry points in b.
 func addWindow(b *cli.Build) {
 	b.OpenWindow, b.AskPassphrase, b.ShowError = openWindow, askPassphrase, showError
+	b.AskAboutCopy = askAboutCopy
 	if runtime.GOOS == "linux" { // the toolkit checks only the XDG portal, and defaults to dark without it
 		ui.WatchDesktop = func(tell func(dark bool)) { desktop.WatchDark(context.Background(), tell) }
 	}
@@ -173,6 +174,11 @@ func sourceOf(w cli.Window, c *client.Client) (ui.Source, error) {
 // once.
 func askPassphrase(dir string, open func(string) error) (string, error) {
 	return ui.AskPassphrase(newApp(), settingsIn(dir), open)
+}
+
+// askAboutCopy asks whether the user is owner, whose data in dir comes from another computer.
+func askAboutCopy(dir, owner string) (isOwner, isAnswered bool, err error) {
+	return ui.AskAboutCopy(newApp(), settingsIn(dir), owner)
 }
 
 // showError opens a window that explains why the program cannot start with the data directory dir.

@@ -152,6 +152,9 @@ const (
 	// WarnReordered means that a recovery on another device has replaced this device's final order, so that positions and
 	// results may have changed. It is reported for a day.
 	WarnReordered WarningKind = "reordered"
+	// WarnCopied means that the data directory comes from another computer, and that nobody has confirmed that the same
+	// person uses it. It is reported for a day.
+	WarnCopied WarningKind = "copied"
 )
 
 // WarningKinds lists all kinds.
@@ -202,4 +205,5 @@ var WarningKinds = []WarningKind{
 	WarnLateRefusal,
 	WarnInviteEnded,
 	WarnReordered,
+	WarnCopied,
 }

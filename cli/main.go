@@ -42,6 +42,9 @@ type Build struct {
 	ShowFailure   func(dir, message, hint string) error
 	// ShowError, if it is not nil, is called instead of ShowFailure, so that the window can translate err.
 	ShowError func(dir string, err error) error
+	// AskAboutCopy, if it is not nil, shows a dialog that asks whether the user is owner, whose data in dir comes from
+	// another computer. Like AskPassphrase, it is the only dialog of its process.
+	AskAboutCopy func(dir, owner string) (isOwner, isAnswered bool, err error)
 }
 
 // String returns the build as `tertulia version` prints it.
@@ -127,7 +130,7 @@ func Commands() *cobra.Command { return command.Tree(Build{}.env()) }
 // env returns the environment of this build's commands, without streams and arguments.
 func (b Build) env() command.Env {
 	build := command.Build{Version: b.Version, Commit: b.Commit, Kind: "headless", Keyring: b.Keyring}
-	desktop := serve.Desktop{AskPassphrase: b.AskPassphrase, ShowError: b.ShowError}
+	desktop := serve.Desktop{AskPassphrase: b.AskPassphrase, AskAboutCopy: b.AskAboutCopy, ShowError: b.ShowError}
 	if b.ShowError == nil {
 		desktop.ShowError = func(dir string, err error) error {
 			message, hint := terminal.Words(err)

@@ -80,6 +80,10 @@ type Config struct {
 	Version       string
 	Log           *slog.Logger // nil disables logging
 
+	// ConfirmCopy, if it is not nil, is called by Open if Dir has conversations and comes from another computer. It returns
+	// nil if the user is owner, whose data that is. Open returns any other result. Without ConfirmCopy, the node warns.
+	ConfirmCopy func(owner string) error
+
 	answers  func(handler) p2p.Handler // test hook: simulates a dishonest member
 	noMail   bool                      // test hook: simulates a version without mailbox support
 	diskFits func(bytes uint64) bool   // test hook: simulates a mailbox's disk filling up
@@ -202,6 +206,9 @@ func (n *Node) closeDisk() error {
 
 // assemble creates the node's components and wires them together.
 func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
+	if err := n.forgetClonedIdentity(ctx); err != nil {
+		return err
+	}
 	rooms := &registry.Registry{}
 	h, err := host.New(ctx, n.cfg.Dir, n.cfg.NodeID, n.store, n.cfg.Log.With("pkg", "room"), rooms.IsPrivate)
 	if err != nil {
@@ -306,6 +313,9 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 
 // load reads the rooms, and opens the network.
 func (n *Node) load(ctx context.Context) error {
+	if err := n.confirmCopy(ctx); err != nil {
+		return err
+	}
 	metas, err := n.host.Store.Rooms(ctx)
 	if err != nil {
 		return err

@@ -15,7 +15,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	switch w.Kind {
 	case chat.WarnOrder, chat.WarnMajority, chat.WarnSplit, chat.WarnOldVoter, chat.WarnBehind, chat.WarnStalled, chat.WarnReordered:
 		return orderWarning(w)
-	case chat.WarnDisk, chat.WarnDiskLow, chat.WarnClock, chat.WarnTwin:
+	case chat.WarnDisk, chat.WarnDiskLow, chat.WarnClock, chat.WarnTwin, chat.WarnCopied:
 		return computerWarning(w)
 	case chat.WarnOutOfReach, chat.WarnGuestOutOfReach, chat.WarnUnreachable, chat.WarnCertificate,
 		chat.WarnNoNetwork, chat.WarnFirewall:
@@ -91,6 +91,10 @@ func computerWarning(w chat.Warning) (message, hint string) {
 			"Free some space. When the disk is full, new messages cannot be sent or stored."
 	case chat.WarnClock:
 		return clockWarning(w)
+	case chat.WarnCopied:
+		message = "This node's data comes from another computer. The node acts as the same member, and gets that member's messages."
+		hint = "If you have moved, never start the old copy again. For another person, start the node with an empty --data directory."
+		return message, hint
 	case chat.WarnTwin:
 		message = "A copy or restored backup of this node's data is also running, " +
 			"on another computer or in another directory. Members can connect to only one of the two nodes at a time."

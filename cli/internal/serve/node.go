@@ -131,7 +131,7 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 		}
 		return runNode(cmd.Context(), env, desktop, f, inviteIn(strings.Join(args, "")))
 	}
-	cmd.AddCommand(openCommand(env, &f), unlockCommand(env, desktop))
+	cmd.AddCommand(openCommand(env, &f), unlockCommand(env, desktop), confirmCopyCommand(env, desktop))
 	return cmd
 }
 
@@ -204,12 +204,23 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 			return err
 		}
 	}
+	if !f.headless && desktop.AskAboutCopy != nil {
+		cfg.ConfirmCopy = func(owner string) error { return askAboutCopy(ctx, env, cfg.Dir, owner) }
+	}
 	n, err := node.Open(cfg)
 	if chat.CodeOf(err) == chat.CodeBusy && !f.headless {
 		if awaitWindow(ctx, cfg.Dir, link) {
 			return nil
 		}
 		n, err = node.Open(cfg) // by now a window that was closing has ended
+	}
+	if errors.Is(err, errUnanswered) {
+		return nil
+	}
+	if errors.Is(err, errNotOwner) {
+		if err = setCopyAside(cfg.Dir, time.Now()); err == nil {
+			return runNode(ctx, env, desktop, f, link)
+		}
 	}
 	err = namePassphraseFile(err, f.phrase)
 	s := &server{

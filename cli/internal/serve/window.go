@@ -44,6 +44,7 @@ const (
 type Desktop struct {
 	OpenWindow    func(ctx context.Context, w Window) error
 	AskPassphrase func(dir string, open func(passphrase string) error) (string, error)
+	AskAboutCopy  func(dir, owner string) (isOwner, isAnswered bool, err error)
 	ShowError     func(dir string, err error) error
 }
 

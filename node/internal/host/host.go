@@ -43,6 +43,7 @@ type Host struct {
 	Draining atomic.Bool                       // the node is about to stop
 
 	internet internetChoice
+	machines ownMachines
 
 	tasks    sync.WaitGroup
 	mu       sync.Mutex // guards stopping
@@ -77,6 +78,9 @@ func New(
 		},
 	}
 	h.Instance.Store(&h.Opened.Instance)
+	if err := h.loadOwnMachines(ctx); err != nil {
+		return nil, err
+	}
 	return h, h.loadTimerClock(ctx)
 }
 

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
-	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -64,16 +63,19 @@ func loadIdentity(ctx context.Context, dir, wantID string, s *storage.Store) (id
 	if err != nil {
 		return id, err
 	}
-	here := MachineID()
 	if len(instance) != ordering.InstanceSize {
 		instance = make([]byte, ordering.InstanceSize)
 		rand.Read(instance)
-		put := map[string][]byte{SettingInstance: instance, SettingMachine: []byte(here)}
+		put := map[string][]byte{SettingInstance: instance, SettingMachine: []byte(MachineID())}
 		if err := s.Commit(ctx, &storage.Write{Put: put}); err != nil {
 			return id, err
 		}
 	} else {
-		id.Moved = string(machine) != here
+		id.Moved = !isThisMachine(string(machine))
+	}
+	noteID(ctx, s, settingHostname, hostnameID())
+	if !id.Moved { // otherwise the machine ID is stored together with a new instance
+		noteID(ctx, s, SettingMachine, MachineID())
 	}
 	id.Opened = ordering.Origin{Device: id.Device, Instance: ordering.Instance(instance)}
 	return id, nil
@@ -162,18 +164,10 @@ func saveKey(path string, data datakey.Key, seed []byte) (ed25519.PrivateKey, er
 	return ed25519.NewKeyFromSeed(seed), nil
 }
 
-// MachineID returns a hash of the system's machine ID, or of the hostname if there is none.
-func MachineID() string {
-	for _, path := range []string{"/etc/machine-id", "/var/lib/dbus/machine-id"} {
-		if b, err := os.ReadFile(path); err == nil && len(b) > 8 {
-			return digest(b)
-		}
+// noteID stores an ID of this computer, if it has changed. It ignores errors, because a node must be able to start on a full
+// disk, and the next start tries again.
+func noteID(ctx context.Context, s *storage.Store, setting, id string) {
+	if stored, err := s.Get(ctx, setting); err == nil && string(stored) != id {
+		_ = s.Put(ctx, setting, []byte(id))
 	}
-	name, _ := os.Hostname() // empty on error
-	return digest([]byte(name))
-}
-
-func digest(b []byte) string {
-	h := sha256.Sum256(append([]byte("tertulia machine v1\x00"), b...))
-	return hex.EncodeToString(h[:16])
 }

@@ -111,3 +111,9 @@ const SettingSaidLeft = "said-left/"
 
 // SettingTimerClock holds the timerclock.State of disappearing messages, as JSON.
 const SettingTimerClock = "timer-clock"
+
+// Settings by which a node notices that its directory was copied, besides SettingMachine.
+const (
+	settingHostname    = "hostname"     // a hash of the hostname at the last start
+	settingOwnMachines = "own-machines" // an ownMachines as JSON
+)

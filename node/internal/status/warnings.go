@@ -23,6 +23,7 @@ const (
 	longLag        = 5 * time.Minute    // time for which a connected member lacks a final message
 	maxLagged      = 16                 // lagging members examined per room
 	nameWarningTTL = 7 * 24 * time.Hour // how long a warning about a copied name is shown
+	copyWarningTTL = 24 * time.Hour     // how long a warning about a copied data directory is shown
 )
 
 // warnings returns the warnings about the node itself.
@@ -38,6 +39,9 @@ func (rp *Reporter) warnings(s *chat.Status) (all []chat.Warning) {
 	}
 	if rp.host.Net.HasTwin() {
 		all = append(all, chat.Warning{Kind: chat.WarnTwin})
+	}
+	if rp.host.Since(rp.host.CopiedAt()) < copyWarningTTL {
+		all = append(all, chat.Warning{Kind: chat.WarnCopied})
 	}
 	return append(all, rp.peerWarnings()...)
 }
