@@ -276,13 +276,14 @@ func (s *service) SetRoomSettings(
 	given := cmp.Or(req.Msg.GetSettings(), new(pb.RoomSettings))
 	// Older clients omit these fields, so keep their current values.
 	omitsFlag := given.Pinned == nil || given.Archived == nil || given.MarkedUnread == nil
-	if omitsFlag || given.MutedUntilUnixMs == nil {
+	if omitsFlag || given.MutedUntilUnixMs == nil || given.NearbyUntilUnixMs == nil {
 		r, _ := node.Room(ctx, room) // SetRoomSettings below reports the error
 		current := &r.Settings
 		given.Pinned = cmp.Or(given.Pinned, &current.Pinned)
 		given.Archived = cmp.Or(given.Archived, &current.Archived)
 		given.MarkedUnread = cmp.Or(given.MarkedUnread, &current.MarkedUnread)
 		given.MutedUntilUnixMs = cmp.Or(given.MutedUntilUnixMs, &current.MutedUntil)
+		given.NearbyUntilUnixMs = cmp.Or(given.NearbyUntilUnixMs, &current.NearbyUntil)
 	}
 	err := node.SetRoomSettings(ctx, room, schema.ChatRoomSettings(given))
 	return connect.NewResponse(&pb.SetRoomSettingsResponse{}), err

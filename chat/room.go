@@ -52,6 +52,8 @@ type Room struct {
 	// UndeliveredChange reports that no other member and no mailbox has something that the user has sent from this node,
 	// and that Last does not show: an edit, deletion, reaction, pin or vote, or a message above another computer's.
 	UndeliveredChange bool
+	// VisibleHere reports that Settings.Nearby is set, and that this computer is on the network to which it applies.
+	VisibleHere bool
 	// ReadElsewhere is what the user has read on other devices while this one was apart from them. Only UpTo and Beyond are set.
 	ReadElsewhere Reader
 
@@ -108,7 +110,7 @@ func (r *Reader) Merge(other *Reader) bool {
 type RoomSettings struct {
 	Notify   Notify
 	HideRead bool // do not send read receipts
-	Nearby   bool // offer the room to everybody on the same network
+	Nearby   bool // offer the room to everybody on the network on which this setting was turned on
 	KeepDays int  // erase final messages' texts locally after this many days; 0: never
 	// FetchBelow is the size in bytes below which files are downloaded automatically. 0 means
 	// DefaultFetchBelow.
@@ -121,6 +123,9 @@ type RoomSettings struct {
 	// MutedUntil is when NotifyNone expires and the previous Notify is restored, in Unix milliseconds. 0
 	// means never.
 	MutedUntil int64
+	// NearbyUntil is when Nearby is turned off, in Unix milliseconds. 0 means never. Changing it moves the offer to the
+	// current network.
+	NearbyUntil int64
 }
 
 // Notify says which messages show a notification.

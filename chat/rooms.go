@@ -46,6 +46,7 @@ func (r *Room) Equal(o *Room) bool {
 		r.Total == o.Total &&
 		r.UndeliveredFiles == o.UndeliveredFiles &&
 		r.UndeliveredChange == o.UndeliveredChange &&
+		r.VisibleHere == o.VisibleHere &&
 		r.FinalIndex == o.FinalIndex &&
 		r.FirstUnread == o.FirstUnread &&
 		r.Settings == o.Settings &&

@@ -236,16 +236,25 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	if s.Notify != chat.NotifyNone || s.MutedUntil < 0 {
 		s.MutedUntil = 0
 	}
+	if !s.Nearby || s.NearbyUntil < 0 {
+		s.NearbyUntil = 0
+	}
 	if err := roomsettings.Prepare(ctx, r, s); err != nil {
 		return err
 	}
+	if err := n.visibility.Prepare(ctx, r, s); err != nil {
+		return err
+	}
+	wasNearby := r.View().Room.Settings.Nearby
 	if err := r.SetSettings(ctx, s); err != nil {
 		return err
 	}
 	n.cache.ScheduleCarrying() // the threshold for automatic downloads may allow it now
-	// Under RuleAsk the offers are kept, because newcomers who await approval still need them.
-	if !s.Nearby && !slices.Contains(r.View().Room.Rules, chat.RuleAsk) {
-		n.offers.Withdraw(r.ID)
+	if s.Nearby || wasNearby {
+		n.host.Notify(chat.Changes{Node: true}) // wakes n.visibility
+	}
+	if !s.Nearby {
+		n.withdrawOffers(r)
 	}
 	return nil
 }

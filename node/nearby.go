@@ -71,10 +71,10 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 
 // ServeNearby returns the rooms that this node offers to a device on the local network. The reply includes
 // the user's name only if it offers a room.
-func (n handler) ServeNearby(_ context.Context, d ordering.DeviceKey) (reply wire.NearbyReply) {
+func (n handler) ServeNearby(ctx context.Context, d ordering.DeviceKey) (reply wire.NearbyReply) {
 	for _, r := range n.rooms.All() {
 		v := r.View()
-		if !isOfferedNearby(v, d) || len(reply.Offers) == wire.MaxOffers {
+		if !isOfferedNearby(v, d) || len(reply.Offers) == wire.MaxOffers || !n.visibility.Allows(ctx, v) {
 			continue
 		}
 		onlySelf := invites.Of(r).Inviters()[:1] // no other node can redeem the offer
@@ -96,6 +96,14 @@ func isOfferedNearby(v *roomview.View, d ordering.DeviceKey) bool {
 	}
 	joined := v.Self && v.Meta.State == string(chat.Joined)
 	return joined && !v.Member[d] && !v.Expelled(d)
+}
+
+// withdrawOffers ends the offers of a room that is no longer visible. Under RuleAsk the offers are kept, because newcomers who
+// await approval still need them.
+func (n *Node) withdrawOffers(r *replica.Room) {
+	if !slices.Contains(r.View().Room.Rules, chat.RuleAsk) {
+		n.offers.Withdraw(r.ID)
+	}
 }
 
 // redeemOffer converts a join request based on one of this node's nearby offers into a request signed with a

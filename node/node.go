@@ -131,12 +131,13 @@ type Node struct {
 	desk     *mailbox.RequestQueue
 	courier  *mailing.Uploader
 
-	nearby    nearby
-	relays    []string // full multiaddrs
-	ready     chan struct{}
-	comparing chan struct{}      // held while a verification code is computed
-	lobby     string             // written before ready is closed
-	runRooms  chan *replica.Room // rooms waiting for their goroutine to be started
+	nearby     nearby
+	visibility *roomsettings.Visibility
+	relays     []string // full multiaddrs
+	ready      chan struct{}
+	comparing  chan struct{}      // held while a verification code is computed
+	lobby      string             // written before ready is closed
+	runRooms   chan *replica.Room // rooms waiting for their goroutine to be started
 
 	webPeers http.Handler // nil unless the node is a mailbox with a web address
 
@@ -229,6 +230,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.host = h
 	n.people = p
 	n.rooms = rooms
+	n.visibility = &roomsettings.Visibility{Host: h, Rooms: rooms, OnExpiry: n.withdrawOffers}
 	n.cache = filecache.New(h, p, rooms, sealed)
 	n.history = history.New(h, p, rooms, n.cache)
 	n.cache.IsDeleted = func(ctx context.Context, r *replica.Room, row *storage.Row) bool {
@@ -442,6 +444,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.usher.Run(roomsCtx, n.ready, n.Send) })
 	rooms.Go(func() error { return roomsettings.RunUnarchive(roomsCtx, n.host, n.rooms, n.history) })
 	rooms.Go(func() error { return roomsettings.RunUnmute(roomsCtx, n.host, n.rooms) })
+	rooms.Go(func() error { return n.visibility.Run(roomsCtx) })
 
 	err := n.startUp(roomsCtx)
 	if err == nil {

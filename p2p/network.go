@@ -22,6 +22,7 @@ import (
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/nat"
 	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/netid"
 	"tertulia/p2p/internal/netwatch"
 	"tertulia/p2p/wire"
 )
@@ -44,6 +45,8 @@ type Network struct {
 	*reservations // this node's reservations at relays
 	*relay        // relays for other nodes
 	*roamer       // handles network changes
+
+	localNetworks *netid.Cache
 }
 
 // New returns a Network that is already listening. Use CheckListen first to detect unavailable addresses. Run
@@ -156,7 +159,7 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 		return nil, err
 	}
 	roam := &roamer{base: b, peers: p, reservations: held, announce: wake.New()}
-	return &Network{b, p, k, r, &client{base: b, peers: p, slowest: fetchWindow}, s, g, held, relay, roam}, nil
+	return &Network{b, p, k, r, &client{base: b, peers: p, slowest: fetchWindow}, s, g, held, relay, roam, new(netid.Cache)}, nil
 }
 
 // Run maintains the connections until ctx is done. It then notifies the peers, closes the host and waits for
@@ -207,8 +210,23 @@ func (n *Network) Run(ctx context.Context) error {
 	return nil
 }
 
+// LocalNetworks returns an opaque id for each Ethernet or Wi-Fi network that this computer is connected to. It may
+// take a moment, to ask a router for its hardware address.
+func (n *Network) LocalNetworks() []string {
+	if n.cfg.Sockets == nil {
+		return n.localNetworks.Current()
+	}
+	if simulated, ok := n.cfg.Sockets.(interface{ LocalNetworks() []string }); ok {
+		return simulated.LocalNetworks()
+	}
+	return nil
+}
+
 // networkChanged reports a change of network, or a sleep, to the parts that depend on the network.
 func (n *Network) networkChanged(old, now netwatch.State) {
+	if old != nil {
+		n.localNetworks.Changed()
+	}
 	n.handleNetworkChange(old, now)
 	if old == nil || !slices.Equal(old.Routes(), now.Routes()) {
 		n.internet.finder.NetworkChanged()

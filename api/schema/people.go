@@ -91,15 +91,16 @@ func ChatComparison(c *pb.CompareResponse) chat.Comparison {
 // RoomSettings converts s to its protobuf form.
 func RoomSettings(s chat.RoomSettings) *pb.RoomSettings {
 	return &pb.RoomSettings{
-		Notify:           string(s.Notify),
-		HideRead:         s.HideRead,
-		Nearby:           s.Nearby,
-		KeepDays:         int64(s.KeepDays),
-		FetchBelow:       s.FetchBelow,
-		Pinned:           &s.Pinned,
-		Archived:         &s.Archived,
-		MarkedUnread:     &s.MarkedUnread,
-		MutedUntilUnixMs: &s.MutedUntil,
+		Notify:            string(s.Notify),
+		HideRead:          s.HideRead,
+		Nearby:            s.Nearby,
+		KeepDays:          int64(s.KeepDays),
+		FetchBelow:        s.FetchBelow,
+		Pinned:            &s.Pinned,
+		Archived:          &s.Archived,
+		MarkedUnread:      &s.MarkedUnread,
+		MutedUntilUnixMs:  &s.MutedUntil,
+		NearbyUntilUnixMs: &s.NearbyUntil,
 	}
 }
 
@@ -115,6 +116,7 @@ func ChatRoomSettings(s *pb.RoomSettings) chat.RoomSettings {
 		Archived:     s.GetArchived(),
 		MarkedUnread: s.GetMarkedUnread(),
 		MutedUntil:   s.GetMutedUntilUnixMs(),
+		NearbyUntil:  s.GetNearbyUntilUnixMs(),
 	}
 }
 

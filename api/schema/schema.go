@@ -210,6 +210,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 
 		UndeliveredFiles:  int64(r.UndeliveredFiles),
 		UndeliveredChange: r.UndeliveredChange,
+		VisibleHere:       r.VisibleHere,
 		ReadElsewhere:     optionalReader(r.ReadElsewhere),
 		DisappearSeconds:  TimerSeconds(r.Timer),
 		Description:       r.Description,
@@ -278,6 +279,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 
 		UndeliveredFiles:  int(r.GetUndeliveredFiles()),
 		UndeliveredChange: r.GetUndeliveredChange(),
+		VisibleHere:       r.GetVisibleHere(),
 		ReadElsewhere:     ChatReader(r.GetReadElsewhere()),
 		Timer:             time.Duration(r.GetDisappearSeconds()) * time.Second,
 		Description:       r.GetDescription(),

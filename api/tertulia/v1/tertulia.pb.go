@@ -2261,7 +2261,7 @@ type Waiting struct {
 	//   - joined, in a direct conversation: request, consent, over, blocked
 	//   - joining: admission, inviters, member, invite, older, newer, creator, approval, mailbox,
 	//     history, restored
-	//   - failed: expired, revoked, used-up, unknown-invite, too-often, removed, declined, full,
+	//   - failed: expired, revoked, used-up, unknown-invite, too-often, removed, declined, full, guest-limit,
 	//     wrong-room, newer, disk, left
 	//   - archive: archive
 	Reason string `protobuf:"bytes,1,opt,name=reason,proto3" json:"reason,omitempty"`
@@ -2472,6 +2472,8 @@ type RoomInfo struct {
 	UndeliveredFiles int64 `protobuf:"varint,36,opt,name=undelivered_files,json=undeliveredFiles,proto3" json:"undelivered_files,omitempty"`
 	// No other member or mailbox has a change or a message that the caller has sent from this node, and that last does not show.
 	UndeliveredChange bool `protobuf:"varint,40,opt,name=undelivered_change,json=undeliveredChange,proto3" json:"undelivered_change,omitempty"`
+	// The setting nearby is on, and the node is on the network to which it applies.
+	VisibleHere bool `protobuf:"varint,42,opt,name=visible_here,json=visibleHere,proto3" json:"visible_here,omitempty"`
 	// What the user has read on other devices while this one was apart from them. Only `up_to` and `beyond` are set.
 	ReadElsewhere *Reader `protobuf:"bytes,41,opt,name=read_elsewhere,json=readElsewhere,proto3" json:"read_elsewhere,omitempty"`
 	// The enabled rules. `phones`: every member's computer serves phones.
@@ -2701,6 +2703,13 @@ func (x *RoomInfo) GetUndeliveredFiles() int64 {
 func (x *RoomInfo) GetUndeliveredChange() bool {
 	if x != nil {
 		return x.UndeliveredChange
+	}
+	return false
+}
+
+func (x *RoomInfo) GetVisibleHere() bool {
+	if x != nil {
+		return x.VisibleHere
 	}
 	return false
 }
@@ -3162,7 +3171,8 @@ type RoomSettings struct {
 	// Which messages trigger notifications: empty (all), mentions or none.
 	Notify   string `protobuf:"bytes,1,opt,name=notify,proto3" json:"notify,omitempty"`
 	HideRead bool   `protobuf:"varint,2,opt,name=hide_read,json=hideRead,proto3" json:"hide_read,omitempty"`
-	Nearby   bool   `protobuf:"varint,3,opt,name=nearby,proto3" json:"nearby,omitempty"`
+	// Offer the room to everybody on the network on which this setting was turned on.
+	Nearby bool `protobuf:"varint,3,opt,name=nearby,proto3" json:"nearby,omitempty"`
 	// Days after which this node erases the text of final messages; 0 = never. Other members keep their
 	// copies.
 	KeepDays int64 `protobuf:"varint,4,opt,name=keep_days,json=keepDays,proto3" json:"keep_days,omitempty"`
@@ -3176,8 +3186,11 @@ type RoomSettings struct {
 	// If notify is "none", when the room is unmuted; 0 = never. SetRoomSettings leaves it unchanged if it
 	// is absent.
 	MutedUntilUnixMs *int64 `protobuf:"varint,9,opt,name=muted_until_unix_ms,json=mutedUntilUnixMs,proto3,oneof" json:"muted_until_unix_ms,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// When nearby is turned off; 0 = never. Changing it moves the offer to the current network. SetRoomSettings
+	// leaves it unchanged if it is absent.
+	NearbyUntilUnixMs *int64 `protobuf:"varint,10,opt,name=nearby_until_unix_ms,json=nearbyUntilUnixMs,proto3,oneof" json:"nearby_until_unix_ms,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *RoomSettings) Reset() {
@@ -3269,6 +3282,13 @@ func (x *RoomSettings) GetMarkedUnread() bool {
 func (x *RoomSettings) GetMutedUntilUnixMs() int64 {
 	if x != nil && x.MutedUntilUnixMs != nil {
 		return *x.MutedUntilUnixMs
+	}
+	return 0
+}
+
+func (x *RoomSettings) GetNearbyUntilUnixMs() int64 {
+	if x != nil && x.NearbyUntilUnixMs != nil {
+		return *x.NearbyUntilUnixMs
 	}
 	return 0
 }
@@ -16538,7 +16558,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06former\x18\t \x03(\tR\x06former\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\x98\v\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\xbb\v\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -16565,7 +16585,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"lone_admin\x18\x15 \x01(\bR\tloneAdmin\x12+\n" +
 	"\x11undelivered_files\x18$ \x01(\x03R\x10undeliveredFiles\x12-\n" +
-	"\x12undelivered_change\x18( \x01(\bR\x11undeliveredChange\x12:\n" +
+	"\x12undelivered_change\x18( \x01(\bR\x11undeliveredChange\x12!\n" +
+	"\fvisible_here\x18* \x01(\bR\vvisibleHere\x12:\n" +
 	"\x0eread_elsewhere\x18) \x01(\v2\x13.tertulia.v1.ReaderR\rreadElsewhere\x12\x14\n" +
 	"\x05rules\x18\x16 \x03(\tR\x05rules\x123\n" +
 	"\tnewcomers\x18\x17 \x03(\v2\x15.tertulia.v1.NewcomerR\tnewcomers\x12\x14\n" +
@@ -16615,7 +16636,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x13\n" +
 	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\x12\x16\n" +
 	"\x06joined\x18\x03 \x01(\x04R\x06joined\x12\x16\n" +
-	"\x06beyond\x18\x04 \x03(\tR\x06beyond\"\xf7\x02\n" +
+	"\x06beyond\x18\x04 \x03(\tR\x06beyond\"\xc6\x03\n" +
 	"\fRoomSettings\x12\x16\n" +
 	"\x06notify\x18\x01 \x01(\tR\x06notify\x12\x1b\n" +
 	"\thide_read\x18\x02 \x01(\bR\bhideRead\x12\x16\n" +
@@ -16626,11 +16647,14 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06pinned\x18\x06 \x01(\bH\x00R\x06pinned\x88\x01\x01\x12\x1f\n" +
 	"\barchived\x18\a \x01(\bH\x01R\barchived\x88\x01\x01\x12(\n" +
 	"\rmarked_unread\x18\b \x01(\bH\x02R\fmarkedUnread\x88\x01\x01\x122\n" +
-	"\x13muted_until_unix_ms\x18\t \x01(\x03H\x03R\x10mutedUntilUnixMs\x88\x01\x01B\t\n" +
+	"\x13muted_until_unix_ms\x18\t \x01(\x03H\x03R\x10mutedUntilUnixMs\x88\x01\x01\x124\n" +
+	"\x14nearby_until_unix_ms\x18\n" +
+	" \x01(\x03H\x04R\x11nearbyUntilUnixMs\x88\x01\x01B\t\n" +
 	"\a_pinnedB\v\n" +
 	"\t_archivedB\x10\n" +
 	"\x0e_marked_unreadB\x16\n" +
-	"\x14_muted_until_unix_ms\"u\n" +
+	"\x14_muted_until_unix_msB\x17\n" +
+	"\x15_nearby_until_unix_ms\"u\n" +
 	"\x05Merge\x12 \n" +
 	"\ffrom_unix_ms\x18\x01 \x01(\x03R\n" +
 	"fromUnixMs\x12\x1c\n" +

@@ -278,7 +278,7 @@ func (n *Node) RenameRoom(_ context.Context, room, name string) error {
 // SetRoomSettings implements chat.Interactive.
 func (n *Node) SetRoomSettings(_ context.Context, room string, s chat.RoomSettings) error {
 	return n.Do(fmt.Sprintf("settings %s %+v", room, s), func() {
-		n.ChangeRoom(room, func(r *chat.Room) { r.Settings = s })
+		n.ChangeRoom(room, func(r *chat.Room) { r.Settings, r.VisibleHere = s, s.Nearby })
 	})
 }
 

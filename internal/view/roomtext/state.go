@@ -50,13 +50,17 @@ func privateState(lang locale.Language, r *chat.Room) string {
 // online only those that this node serves.
 func RoomState(lang locale.Language, r *chat.Room) string { return RemotePhones{}.RoomState(lang, r) }
 
-// Subtitle returns the line below a room's name: its state, and whether messages wait for somebody to come online.
-// [DeliveryText] has the details.
+// Subtitle returns the line below a room's name: its state, whether the network sees it, and whether messages wait for
+// somebody to come online. [DeliveryText] has the details.
 func (p RemotePhones) Subtitle(lang locale.Language, r *chat.Room) string {
-	if awaitsDelivery(r) {
-		return p.RoomState(lang, r) + " · " + lang.Tr(phrase.AwaitsDelivery)
+	text := p.RoomState(lang, r)
+	if r.VisibleHere && MayWrite(r) {
+		text += " · " + lang.Tr(phrase.VisibleHere)
 	}
-	return p.RoomState(lang, r)
+	if awaitsDelivery(r) {
+		text += " · " + lang.Tr(phrase.AwaitsDelivery)
+	}
+	return text
 }
 
 // RoomState is like the function [RoomState], but also counts the phones that other computers serve.

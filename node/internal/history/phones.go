@@ -32,6 +32,7 @@ func (h *History) forPhones(
 	c.Admin, c.LoneAdmin = false, false
 	c.Newcomers, c.Refused = nil, nil
 	c.Settings = chat.RoomSettings{}
+	c.VisibleHere = false
 	c.Readers, c.Typing = v.PhoneReaders, v.PhoneTyping
 	c.ReadElsewhere = chat.Reader{}
 	c.Total, err = h.host.Store.Total(ctx, r.ID)

@@ -2,6 +2,7 @@ package invites
 
 import (
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
@@ -54,14 +55,21 @@ func (d *Dialogs) showNearby(room chat.Room) {
 	state := kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
 	who := kit.Small(kit.Tr(about))
 	hide := kit.NewRow(kit.RowWords{Icon: theme.VisibilityOffIcon(), Title: kit.Tr(phrase.OfferStop)}, func() {}) // separate from Action, so that a double click does not toggle twice
-	shown := kit.Column(2, who, hide)
+	limits := kit.Small("")
+	shown := kit.Column(2, limits, who, hide)
+	duration := roomtext.VisibilityTimes[0]
+	durationWords := kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.VisibleFor)}
+	durationRow := kit.NewChoiceRow(durationWords, roomtext.VisibilityTimes, duration, kit.Lang().Timer,
+		func(chosen time.Duration) { duration = chosen })
 	draw := func() {
 		words, act := offer, phrase.OfferStart
-		if room.Settings.Nearby {
+		if room.VisibleHere {
 			words, act = phrase.OfferShown, phrase.Done
 		}
-		kit.SetVisible(shown, room.Settings.Nearby)
-		kit.SetVisible(s.Dismiss, !room.Settings.Nearby)
+		kit.SetVisible(shown, room.VisibleHere)
+		kit.SetVisible(durationRow, !room.VisibleHere)
+		kit.SetVisible(s.Dismiss, !room.VisibleHere)
+		kit.SetParagraph(limits, roomtext.VisibilityText(kit.Lang(), &room, time.Now()))
 		kit.SetParagraph(state, kit.Tr(words, locale.Args{"Room": markup.VisibleLine(room.Name)}))
 		s.Action.SetText(kit.Tr(act))
 		kit.Relayout(s.Buttons)
@@ -72,13 +80,15 @@ func (d *Dialogs) showNearby(room chat.Room) {
 			return
 		}
 		settings := &present.Settings{Calls: d.Calls, Node: d.Node}
-		setNearby := func(now *chat.RoomSettings) { now.Nearby = wanted }
+		until := time.Now().Add(duration).UnixMilli()
+		setNearby := func(now *chat.RoomSettings) { now.Nearby, now.NearbyUntil = wanted, until }
 		settings.Change(room.ID, setNearby, func(err error) {
 			s.Action.Enable()
 			s.Fail(err)
 			if err == nil && s.Popup.Visible() {
 				s.Notice.Hide()
-				room.Settings.Nearby = wanted
+				setNearby(&room.Settings)
+				room.VisibleHere = wanted
 				draw()
 				if wanted {
 					s.Canvas.Focus(s.Action)
@@ -87,9 +97,9 @@ func (d *Dialogs) showNearby(room chat.Room) {
 		})
 	}
 	hide.Button.OnTapped = func() { change(false) }
-	body := kit.Column(-6, state, shown)
+	body := kit.Column(-6, state, durationRow, shown)
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.ByNetwork), kit.Tr(phrase.Close), kit.Tr(phrase.OfferStart), body, func() {
-		if room.Settings.Nearby {
+		if room.VisibleHere {
 			s.Hide()
 			return
 		}

@@ -3,6 +3,7 @@ package rooms
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
@@ -51,18 +52,13 @@ func (d *Dialogs) settingsRows(room *chat.Room, fail func(error)) (usual, joinin
 		func(below int64) { change(func() { wanted.FetchBelow = below }) })
 	reading := kit.NewRow(kit.RowWords{Icon: theme.VisibilityIcon(), Title: kit.Tr(phrase.TellRead)},
 		func() { change(func() { wanted.HideRead = !wanted.HideRead }) })
-	nearby := kit.NewRow(kit.RowWords{
-		Icon:  kit.NetworkIcon,
-		Title: kit.Tr(phrase.Offer),
-		Below: kit.Tr(phrase.OfferAbout),
-	},
-		func() { change(func() { wanted.Nearby = !wanted.Nearby }) })
+	nearby, drawNearby := visibilityRows(room, &wanted, change)
 	draw = func() {
 		notify.SetValue(kit.Lang().NotifyName(wanted.Notify))
 		keep.SetValue(sheets.KeepName(wanted.KeepDays))
 		atOnce.SetValue(fetchName(wanted.FetchBelow))
 		reading.SetOn(!wanted.HideRead)
-		nearby.SetOn(wanted.Nearby)
+		drawNearby()
 	}
 	save = func() {
 		if saving || wanted == saved {
@@ -84,6 +80,40 @@ func (d *Dialogs) settingsRows(room *chat.Room, fail func(error)) (usual, joinin
 	}
 	draw()
 	return notify, nearby, kit.Column(0, keep, atOnce, reading)
+}
+
+// visibilityRows returns the rows that make a room visible on the network, and a function that redraws them. They edit
+// wanted inside a call of change.
+func visibilityRows(room *chat.Room, wanted *chat.RoomSettings, change func(set func())) (rows fyne.CanvasObject, draw func()) {
+	shown := *room
+	earlierEnd := room.Settings.NearbyUntil
+	duration := roomtext.VisibilityTimes[0]
+	turn := func(on bool) {
+		change(func() {
+			wanted.Nearby = on
+			wanted.NearbyUntil = time.Now().Add(duration).UnixMilli()
+			shown.VisibleHere = on
+		})
+	}
+	switchWords := kit.RowWords{Icon: kit.NetworkIcon, Title: kit.Tr(phrase.Offer), Below: kit.Tr(phrase.OfferAbout)}
+	switchRow := kit.NewRow(switchWords, func() { turn(!wanted.Nearby) })
+	durationWords := kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.VisibleFor)}
+	durationRow := kit.NewChoiceRow(durationWords, roomtext.VisibilityTimes, duration, kit.Lang().Timer, func(chosen time.Duration) {
+		duration = chosen
+		turn(true)
+	})
+	draw = func() {
+		switchRow.SetOn(wanted.Nearby)
+		kit.SetVisible(durationRow, wanted.Nearby)
+		shown.Settings = *wanted
+		words := durationWords
+		words.Below = roomtext.VisibilityText(kit.Lang(), &shown, time.Now())
+		if wanted.NearbyUntil != earlierEnd { // an earlier choice is known only by its end
+			words.Value = kit.Lang().Timer(duration)
+		}
+		durationRow.Set(words)
+	}
+	return kit.Column(0, switchRow, durationRow), draw
 }
 
 // saveSettings saves s, but preserves the current pinned, archived and unread flags, which may have changed
