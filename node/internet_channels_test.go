@@ -97,3 +97,31 @@ func TestMailboxFollowsRoomsRendezvousChannelUntilItIsRemoved(t *testing.T) {
 		}
 	})
 }
+
+func TestNewcomerSeeksAMemberUnderEachSecretThatTheMemberMayStillHave(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "ana", "early", "late", "guest", "visitor")
+		ana, early, late, guest, visitor := nodes[0], nodes[1], nodes[2], nodes[3], nodes[4]
+		first := early.groupSecret().Key
+		early.stop()
+		ana.expel(guest, ana, late)
+		late.until("the key is replaced", func() bool { return late.groupSecret().IsKnown() })
+		second := late.groupSecret().Key
+		late.stop()
+		ana.expel(visitor, ana)
+
+		newcomer := start(t, loopback(t, "newcomer"))
+		newcomer.join(ana.invite(chat.InviteOptions{}))
+		for _, secret := range [][32]byte{first, second} {
+			seeker := p2p.Channel{Role: p2p.AsSeeker, Secret: secret}
+			newcomer.until("it reads the old channel", func() bool { return newcomer.plans(seeker) })
+			if newcomer.plans(p2p.Channel{Role: p2p.InGroup, Secret: secret}) {
+				t.Error("the newcomer announces itself to a removed member")
+			}
+			if ana.plans(seeker) {
+				t.Error("Ana reads an old channel, although all members know her")
+			}
+		}
+	})
+}

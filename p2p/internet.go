@@ -34,6 +34,7 @@ const (
 	AsGuest  = rendezvous.Guest
 	InGroup  = rendezvous.Group
 	AsReader = rendezvous.Reader
+	AsSeeker = rendezvous.Seeker
 )
 
 // InternetState is the state of the search for peers through the public DHT.

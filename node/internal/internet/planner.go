@@ -54,6 +54,7 @@ type roomState struct {
 	activeMS int64  // the time of the newest message or own invite
 	hosted   invites.Hosted
 	secret   replica.GroupSecret
+	past     replica.PastSecrets
 	shared   replica.GroupSecret // the result of Planner.Shared when the facts were read
 }
 
@@ -112,6 +113,7 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 		case !group.Paused && groups < maxGroupChannels:
 			groups++
 			first = append(first, group)
+			rest = append(rest, pastChannels(v, states[r].past)...)
 		default:
 			group.Paused = group.Paused || !p.Host.Mailbox
 			rest = append(rest, group)
@@ -151,6 +153,7 @@ func (p *Planner) stateOf(ctx context.Context, r *replica.Room) roomState {
 		return roomState{}
 	}
 	state := roomState{entries: v.Entries, activeMS: old.activeMS, hosted: hosted, secret: secret, shared: shared}
+	state.past, _ = r.PastSecrets(ctx) // fails only if the room has stopped
 	newest, _, _, _ := p.Host.Store.Page(ctx, r.ID, storage.Query{Limit: 1}) // an error only affects the order
 	now := time.Now().UnixMilli()
 	justInvited := cached && len(hosted.Own) > len(old.hosted.Own)
@@ -178,6 +181,19 @@ func (p *Planner) groupChannel(v *roomview.View, secret replica.GroupSecret) (p2
 		}
 	}
 	return channel, true
+}
+
+// pastChannels returns the channels in which absent members that may not know this node announce themselves, if they have
+// missed a change of the group secret.
+func pastChannels(v *roomview.View, past replica.PastSecrets) (channels []p2p.Channel) {
+	isAbsent := func(d ordering.DeviceKey) bool { return !v.IsOnline(d) }
+	if !slices.ContainsFunc(past.Unmet, isAbsent) {
+		return nil
+	}
+	for _, key := range past.Keys {
+		channels = append(channels, p2p.Channel{Role: p2p.AsSeeker, Secret: key})
+	}
+	return channels
 }
 
 // joinChannels returns the channels of the invite with which this node is joining a room.

@@ -40,7 +40,7 @@ func (r *Room) GroupSecret(ctx context.Context) (GroupSecret, error) {
 		g := r.core.Graph()
 		secret := GroupSecret{Generation: generation(r.keys.gone, g.Known(), g.Mailboxes())}
 		if key, ok := r.keys.Current(); ok {
-			secret.Key = derive(key[:], "tertulia group secret 1", secret.Generation[:])
+			secret.Key = groupKey(key, secret.Generation)
 		}
 		return secret
 	})
@@ -62,6 +62,11 @@ func generation(latest ordering.Key, members []dag.Member, mailboxes []dag.Mailb
 		}
 	}
 	slices.SortFunc(former, ordering.DeviceKey.Compare)
+	return hashGeneration(latest, former)
+}
+
+// hashGeneration is like generation, for a sorted list of the former members and mailboxes.
+func hashGeneration(latest ordering.Key, former []ordering.DeviceKey) [32]byte {
 	var e ordering.Encoder
 	e.Raw(latest.Origin.Bytes())
 	e.U64(latest.Seq)
@@ -69,6 +74,10 @@ func generation(latest ordering.Key, members []dag.Member, mailboxes []dag.Mailb
 		e.Raw(d[:])
 	}
 	return sha256.Sum256(e.B)
+}
+
+func groupKey(key ordering.RoomKey, generation [32]byte) [32]byte {
+	return derive(key[:], "tertulia group secret 1", generation[:])
 }
 
 func derive(key []byte, purpose string, subject []byte) [32]byte {

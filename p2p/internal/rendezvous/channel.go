@@ -21,12 +21,15 @@ const (
 	Guest              // this node has an invite, and reads the announcement of a host
 	Group              // all members of a room announce, so that those who do not know of each other yet can meet
 	Reader             // this node has an invite, and reads the announcements of any members in a Group channel
+	// Seeker reads a Group channel that former members can read too. This node announces nothing there, and calls only
+	// the devices of its Member channels.
+	Seeker
 )
 
 // Channel is a place in the DHT that only the holders of its secret can find and read.
 type Channel struct {
 	Role   Role
-	Device ordering.DeviceKey // the other side; unset for Host, Group and Reader
+	Device ordering.DeviceKey // the other side; unset for Host, Group, Reader and Seeker
 	Secret [32]byte           // the secret of the invite or the room; unset for Member
 	Room   ordering.RoomID    // for Host, the room to name in a Sighting; zero if there is none
 	// ExpiresMS is the Unix time in milliseconds at which this node stops announcing, or 0 for never.
@@ -38,7 +41,7 @@ type Channel struct {
 // isMutual reports whether both sides announce in the channel.
 func (c Channel) isMutual() bool { return c.Role == Member || c.Role == Group }
 
-// isGuest reports whether this node only reads the channel.
+// isGuest reports whether this node reads the channel to use an invite.
 func (c Channel) isGuest() bool { return c.Role == Guest || c.Role == Reader }
 
 // leadsTo reports whether d is the other side of the channel.
@@ -56,6 +59,8 @@ const (
 
 	minCheckDelay = 2 * time.Second
 	maxCheckDelay = 20 * time.Second
+	// seekerCheckDelay is longer, because a member may be absent for months.
+	seekerCheckDelay = 40 * time.Second
 	// memberChecks follow the first visit, in case both members wrote at once and one announcement was lost.
 	memberChecks = 3
 
@@ -117,6 +122,9 @@ func (f *Finder) step(ctx context.Context, c *channel) (time.Duration, error) {
 	if c.isGuest() || justAnnounced {
 		delay = min(delay, backoff.Delay(minCheckDelay, maxCheckDelay, c.checks))
 	}
+	if c.Role == Seeker {
+		delay = min(delay, backoff.Delay(minCheckDelay, seekerCheckDelay, c.checks))
+	}
 	return delay, nil
 }
 
@@ -144,7 +152,7 @@ func (f *Finder) visit(ctx context.Context, c *channel, key channelKey) error {
 	c.visits++
 
 	theirs := f.handleAnnouncements(ctx, c, item, c.keys)
-	if !c.isGuest() {
+	if !c.isGuest() && c.Role != Seeker {
 		return f.announce(ctx, c, theirs)
 	}
 	if theirs == nil {
@@ -232,7 +240,7 @@ func (f *Finder) seeks(c Channel, d ordering.DeviceKey) bool {
 		return false
 	case Member, Guest:
 		return d == c.Device
-	case Group, Reader:
+	case Group, Reader, Seeker:
 	}
 	if d == deviceOf(f.cfg.Key) {
 		return false
@@ -240,6 +248,9 @@ func (f *Finder) seeks(c Channel, d ordering.DeviceKey) bool {
 	f.mu.Lock()
 	isNewcomer := !slices.ContainsFunc(f.channels, func(c *channel) bool { return c.leadsTo(d) && !c.paused })
 	f.mu.Unlock()
+	if c.Role == Seeker && isNewcomer {
+		return false
+	}
 	return isNewcomer || f.cfg.Network.Wants(d)
 }
 

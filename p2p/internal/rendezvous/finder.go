@@ -148,7 +148,8 @@ func (f *Finder) SetChannels(list []Channel) {
 	revoked := false
 	for _, c := range removed {
 		c.removed = true
-		revoked = revoked || !f.knows(c.Device)
+		hadInbox := c.Role != Seeker // a seeker announces nothing
+		revoked = revoked || hadInbox && !f.knows(c.Device)
 	}
 	if revoked {
 		f.replaceInbox()

@@ -36,7 +36,7 @@ func (c Channel) key(own ed25519.PrivateKey) (channelKey, error) {
 		return derive(c.Secret[:], "invite", own.Public().(ed25519.PublicKey)), nil
 	case Guest:
 		return derive(c.Secret[:], "invite", c.Device[:]), nil
-	case Group, Reader:
+	case Group, Reader, Seeker:
 		return derive(c.Secret[:], "group"), nil
 	case Member:
 	}

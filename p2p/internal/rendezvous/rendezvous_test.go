@@ -114,6 +114,26 @@ func TestReaderReachesAMemberThatItDoesNotKnow(t *testing.T) {
 	}
 }
 
+func TestSeekerReachesAMemberInAnOldChannelButNotAFormerMember(t *testing.T) {
+	seeker := Channel{Role: Seeker, Secret: group.Secret}
+	channels := map[byte][]Channel{1: {group}, 2: {seeker, member(1)}}
+	for first, second := range map[byte]byte{1: 2, 2: 1} {
+		play(t, func(w *world) {
+			w.start(first, careless, channels[first]...)
+			time.Sleep(3 * time.Hour)
+			w.start(second, careless, channels[second]...).mustMeet(first, soon+seekerCheckDelay)
+		})
+	}
+	play(t, func(w *world) {
+		removed := w.start(3, careless, group)
+		newer := w.start(2, careless, channels[2]...)
+		time.Sleep(3 * time.Hour)
+		if newer.cfg.Network.Connected(deviceOf(removed.cfg.Key)) {
+			w.Error("the seeker has connected to a former member")
+		}
+	})
+}
+
 func TestAPausedChannelSendsNothingAndKeepsTheInbox(t *testing.T) {
 	play(t, func(w *world) {
 		a := w.start(1, plain, group)

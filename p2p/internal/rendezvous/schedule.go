@@ -54,7 +54,7 @@ func (f *Finder) isActive(c *channel) bool {
 	if paused {
 		return false
 	}
-	if c.Role == Host || c.Role == Group || c.Role == Reader {
+	if c.Role == Host || c.Role == Group || c.Role == Reader || c.Role == Seeker {
 		return c.ExpiresMS == 0 || f.now().UnixMilli() < c.ExpiresMS
 	}
 	wanted := c.Role == Guest || f.cfg.Network.Wants(c.Device)
@@ -111,7 +111,7 @@ func (c *channel) restart() {
 	switch c.Role {
 	case Member:
 		c.due = c.due.Add(jitter(memberGrace))
-	case Group:
+	case Group, Seeker:
 		c.due = c.due.Add(jitter(groupGrace))
 	case Host, Guest, Reader:
 	}

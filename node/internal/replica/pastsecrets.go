@@ -1,0 +1,77 @@
+package replica
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+)
+
+// maxPastSecrets limits the past group secrets of a room under which members are sought, because each costs traffic.
+const maxPastSecrets = 8
+
+// PastSecrets says how to find the members and mailboxes that were away when the group secret changed. One that does
+// not know this device either announces itself only under a secret that is no longer current.
+type PastSecrets struct {
+	Unmet []ordering.DeviceKey // the members and mailboxes that are not known to have an entry of this device
+	Keys  [][32]byte           // the values of GroupSecret.Key that they may have, the newest first
+}
+
+// PastSecrets returns the room's past secrets. It fails only if the room has stopped.
+func (r *Room) PastSecrets(ctx context.Context) (PastSecrets, error) {
+	return ask(ctx, r.calls, func() (past PastSecrets) {
+		g := r.core.Graph()
+		past.Unmet = r.unmet()
+		if len(past.Unmet) == 0 {
+			return past
+		}
+		for _, era := range g.PastEras(maxPastSecrets) {
+			livedInEra := func(d ordering.DeviceKey) bool { return g.AdmittedAt(d) <= era.End.TS }
+			if !slices.ContainsFunc(past.Unmet, livedInEra) {
+				continue
+			}
+			for _, key := range r.keys.ofEra(era) {
+				past.Keys = append(past.Keys, groupKey(key, hashGeneration(era.Departure, era.Former)))
+			}
+		}
+		past.Keys = past.Keys[:min(len(past.Keys), maxPastSecrets)]
+		return past
+	})
+}
+
+// unmet returns the value of PastSecrets.Unmet.
+func (r *Room) unmet() (devices []ordering.DeviceKey) {
+	g := r.core.Graph()
+	for _, m := range g.Members() {
+		devices = append(devices, m.Device)
+	}
+	for _, mailbox := range g.Mailboxes() {
+		if !mailbox.Former {
+			devices = append(devices, mailbox.Device)
+		}
+	}
+	first := ordering.EntryID{Origin: r.self, Seq: 1}
+	return slices.DeleteFunc(devices, func(d ordering.DeviceKey) bool {
+		return d == r.device || r.holders.by[d][r.self] > 0 || r.core.Holds(d, first)
+	})
+}
+
+// ofEra returns the locally available keys that members may have used during an era. There are several if members
+// replaced the key concurrently.
+func (ks *keys) ofEra(era dag.Era) (list []ordering.RoomKey) {
+	isFormerMember := func(d ordering.DeviceKey) bool {
+		isOfMailbox := func(b dag.Mailbox) bool { return b.Device == d }
+		return !slices.ContainsFunc(ks.state.core.Graph().Mailboxes(), isOfMailbox)
+	}
+	if first, ok := ks.Ring.First(); ok && !slices.ContainsFunc(era.Former, isFormerMember) {
+		return []ordering.RoomKey{first}
+	}
+	for _, g := range ks.Grants {
+		isInEra := g.At.Compare(era.Departure) > 0 && g.At.Compare(era.End) < 0
+		if key, ok := ks.Ring.Get(g.ID); ok && isInEra && !slices.Contains(list, key) {
+			list = append(list, key)
+		}
+	}
+	return list
+}
