@@ -784,3 +784,31 @@ func TestRefusedRequestStaysGoneAlthoughALinkedDeviceReceivesItLater(t *testing.
 		}
 	})
 }
+
+func TestPinningAndArchivingFollowThePerson(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		laptop := bob.linkNew("laptop")
+		switchOff(laptop)
+		ana.tell("an old message")
+		time.Sleep(meetingTime)
+		want := chat.RoomSettings{Pinned: true, Archived: true}
+		noError(t, bob.SetRoomSettings(t.Context(), lobby, want))
+		wantSettings := func(when string) {
+			time.Sleep(meetingTime)
+			for _, r := range []*rig{bob, laptop} {
+				if got := r.state(lobby).Settings; got != want {
+					t.Errorf("%s, %s has the settings %+v", when, r.NodeID(), got)
+				}
+			}
+		}
+
+		switchOn(laptop)
+		wantSettings("after the laptop has caught up")
+		ana.tell("a new message")
+		want.Archived = false
+		wantSettings("after a new message")
+	})
+}

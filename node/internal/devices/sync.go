@@ -108,6 +108,8 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 				b.Observe(people.ChoiceOf(people.ChoiceNotify, r.ID), string(s.Notify), now)
 			}
 			b.Observe(people.ChoiceOf(people.ChoiceHideRead, r.ID), chosenIf(v.Room.Settings.HideRead), now)
+			b.Observe(people.ChoiceOf(people.ChoicePinned, r.ID), chosenIf(v.Room.Settings.Pinned), now)
+			b.Observe(people.ChoiceOf(people.ChoiceArchived, r.ID), chosenIf(v.Room.Settings.Archived), now)
 		}
 	}
 	ds.reopenLostInvites(b)
@@ -304,6 +306,17 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	case kind == people.ChoiceHideRead && inside:
 		s := r.View().Room.Settings
 		s.HideRead = value == people.Chosen
+		return true, ds.node.SetRoomSettings(ctx, about, s)
+	case kind == people.ChoicePinned && inside:
+		s := r.View().Room.Settings
+		s.Pinned = value == people.Chosen
+		return true, ds.node.SetRoomSettings(ctx, about, s)
+	case kind == people.ChoiceArchived && inside:
+		if err := ds.host.Store.Put(ctx, host.SettingArchivedElsewhere+about, strconv.AppendInt(nil, e.At, 10)); err != nil {
+			return false, err
+		}
+		s := r.View().Room.Settings
+		s.Archived = value == people.Chosen
 		return true, ds.node.SetRoomSettings(ctx, about, s)
 	case kind == people.ChoiceRoom && value == people.Chosen && r != nil && hasRefused(r.View()):
 		return false, ds.followAcceptance(ctx, r)

@@ -117,3 +117,7 @@ const (
 	settingHostname    = "hostname"     // a hash of the hostname at the last start
 	settingOwnMachines = "own-machines" // an ownMachines as JSON
 )
+
+// SettingArchivedElsewhere is followed by a room id. It holds the time at which a linked device last archived or unarchived that
+// room, in Unix milliseconds.
+const SettingArchivedElsewhere = "archived-elsewhere/"

@@ -86,6 +86,8 @@ const (
 	ChoiceRoom     = "room"     // has the value [Chosen] while the person is in the room
 	ChoiceNotify   = "notify"   // a room's chat.Notify
 	ChoiceHideRead = "hideread" // has the value [Chosen] while a room gets no read receipts
+	ChoicePinned   = "pinned"   // has the value [Chosen] while a room is at the top of the list
+	ChoiceArchived = "archived" // has the value [Chosen] while a room is hidden from the list
 	ChoiceVerified = "verified" // has the value [Chosen] while a person is verified
 	ChoiceBlocked  = "blocked"  // the name of a person who is blocked
 	ChoiceRefused  = "refused"  // until when a person's requests are ignored, in Unix milliseconds

@@ -60,6 +60,12 @@ func bringBack(ctx context.Context, r *replica.Room, lines *history.History) err
 		return err
 	}
 	after, _ := strconv.ParseUint(string(kept), 10, 64) // 0 if the setting is missing
+	// A linked device that has archived the room had seen the older messages, or unarchives the room itself.
+	elsewhere, err := r.Host.Store.Get(ctx, host.SettingArchivedElsewhere+r.ID.String())
+	if err != nil {
+		return err
+	}
+	archivedMS, _ := strconv.ParseInt(string(elsewhere), 10, 64) // 0 if the setting is missing
 	for {
 		rows, err := r.Host.Store.Since(ctx, r.ID, after, chat.MaxPage)
 		if err != nil || len(rows) == 0 {
@@ -67,7 +73,7 @@ func bringBack(ctx context.Context, r *replica.Room, lines *history.History) err
 		}
 		for i := range rows {
 			after = rows[i].Arrival
-			if !rows[i].Kind.Said() {
+			if !rows[i].Kind.Said() || rows[i].WallMS < archivedMS {
 				continue
 			}
 			if m := lines.MessageOf(ctx, r, rows[i]); (!m.Mine || m.Bot) && !m.Blocked {
