@@ -108,7 +108,9 @@ func visibilityRows(room *chat.Room, wanted *chat.RoomSettings, change func(set 
 		shown.Settings = *wanted
 		words := durationWords
 		words.Below = roomtext.VisibilityText(kit.Lang(), &shown, time.Now())
-		if wanted.NearbyUntil != earlierEnd { // an earlier choice is known only by its end
+		if wanted.NearbyUntil == earlierEnd { // an earlier choice is known only by its end
+			words.End = theme.MenuDropDownIcon()
+		} else {
 			words.Value = kit.Lang().Timer(duration)
 		}
 		durationRow.Set(words)
