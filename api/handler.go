@@ -81,6 +81,7 @@ func (s *service) handleOptional(mux *http.ServeMux, optional capability.Set, op
 	handle(tertuliav1connect.NewClaimServiceHandler(claimService{optional.Claims}, options))
 	handle(tertuliav1connect.NewSignOutServiceHandler(signOutService{optional.SignOuts}, options))
 	handle(tertuliav1connect.NewTimerServiceHandler(timerService{optional.Timers}, options))
+	handle(tertuliav1connect.NewExtendedServiceHandler(extendedService{optional.Extended}, options))
 	handle(tertuliav1connect.NewInternetServiceHandler(internetService{optional.Internet}, options))
 	handle(tertuliav1connect.NewRoomProfileServiceHandler(roomProfileService{optional.RoomProfiles}, options))
 	handle(tertuliav1connect.NewMailboxAdminServiceHandler(mailboxAdminService{optional.MailboxAdmin}, options))

@@ -100,6 +100,10 @@ type Door struct {
 	Mine   bool
 	Name   string // with Mine: the name of the node's user, if set
 
+	// Continues has the IDs of Room.Continues, separated by spaces. A browser that has a person in one of those rooms keeps
+	// that person.
+	Continues string
+
 	Local     bool // with Mine: only a browser on the node's own computer can enter
 	Projector bool // if set, the Visit has no Person and its Guest has no key
 }

@@ -73,6 +73,16 @@ type Room struct {
 
 	Mailboxes []Mailbox
 	Settlers  []string // display names of the designated voters; see SettleOptions
+
+	// Offers has the offers to continue the room that the user has not followed, oldest first.
+	Offers []Offer
+	// Continues has the IDs of the rooms from which the user has followed to this one, newest first. Page and Search show
+	// their messages too, without an index, and under IDs and positions that are valid in this room.
+	Continues []string
+	// EarlierTotal is the number of messages in those rooms. Total does not include them.
+	EarlierTotal uint64
+	// Successor is the ID of the room to which the user has followed, or "". Such a room is not listed, and only its ID finds it.
+	Successor string
 }
 
 // MaxUnread caps Room.Unread. A count of MaxUnread means that many or more.

@@ -79,7 +79,11 @@ func (r *Room) Equal(o *Room) bool {
 		slices.Equal(r.Typing, o.Typing) &&
 		slices.Equal(r.Merges, o.Merges) &&
 		slices.Equal(r.Mailboxes, o.Mailboxes) &&
-		slices.Equal(r.Settlers, o.Settlers)
+		slices.Equal(r.Settlers, o.Settlers) &&
+		sameOffers(r.Offers, o.Offers) &&
+		slices.Equal(r.Continues, o.Continues) &&
+		r.EarlierTotal == o.EarlierTotal &&
+		r.Successor == o.Successor
 }
 
 // sameReaders is like slices.Equal, but fast if a and b are the same slice. A room can have thousands of readers.

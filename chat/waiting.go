@@ -63,6 +63,7 @@ const (
 	WaitCreator   WaitReason = "creator"   // this device was removed: only Members, who are administrators, can admit it again
 	WaitApproval  WaitReason = "approval"  // an administrator must let this device in: one of Members, if they are known
 	WaitMailbox   WaitReason = "mailbox"   // a mailbox holds the request until a member comes online
+	WaitFollower  WaitReason = "follower"  // nobody who is in the successor of a room has answered; see Offer
 	WaitHistory   WaitReason = "history"   // the history is being fetched
 	WaitRestored  WaitReason = "restored"  // the data directory is an older copy: the node fetches what is missing
 )

@@ -43,6 +43,7 @@ type Client struct {
 	claims       tertuliav1connect.ClaimServiceClient
 	signOuts     tertuliav1connect.SignOutServiceClient
 	timers       tertuliav1connect.TimerServiceClient
+	extended     tertuliav1connect.ExtendedServiceClient
 	internet     tertuliav1connect.InternetServiceClient
 	roomProfiles tertuliav1connect.RoomProfileServiceClient
 	cards        tertuliav1connect.CardServiceClient
@@ -89,6 +90,7 @@ func newClient(
 		files:        service(uncompressed, connect.WithCodec(schema.PartCodec{})),
 		phones:       tertuliav1connect.NewPhoneServiceClient(calls, baseURL, limit),
 		timers:       tertuliav1connect.NewTimerServiceClient(calls, baseURL, limit),
+		extended:     tertuliav1connect.NewExtendedServiceClient(calls, baseURL, limit),
 		internet:     tertuliav1connect.NewInternetServiceClient(calls, baseURL, limit),
 		roomProfiles: tertuliav1connect.NewRoomProfileServiceClient(calls, baseURL, limit),
 		claims:       tertuliav1connect.NewClaimServiceClient(calls, baseURL, limit),

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -15,19 +16,36 @@ import (
 	"tertulia/p2p"
 )
 
-// memberCalled resolves name to one member (see chat.MembersCalled) and checks that this device may
-// administer it. about describes the action for error messages, as in "remove other members". It also returns the
-// affected devices: all of that person's, unless name is a node id or names an additional linked device.
+// memberCalled is like findMember, and checks that this device may administer the member. about describes the action for
+// error messages, as in "remove other members".
 func (n *Node) memberCalled(
 	ctx context.Context,
 	r *replica.Room,
 	name, about string,
-) (m chat.Member, d []ordering.DeviceKey, err error) {
+) (chat.Member, []ordering.DeviceKey, error) {
+	m, devices, self, err := n.findMember(ctx, r, name)
 	v := r.View()
+	if err := cmp.Or(err, v.RequireAdmin(about)); err != nil {
+		return chat.Member{}, nil, err
+	}
+	if !m.Self && !self.Outranks(&m) {
+		return m, nil, errOutranked(v, &m)
+	}
+	return m, devices, nil
+}
+
+// findMember resolves name to one member (see chat.MembersCalled). It also returns the affected devices: all of that
+// person's, unless name is a node id or names an additional linked device. self is this device, or its person if m is one.
+func (n *Node) findMember(
+	ctx context.Context,
+	r *replica.Room,
+	name string,
+) (m chat.Member, d []ordering.DeviceKey, self chat.Member, err error) {
 	members, err := n.Members(ctx, r.ID.String())
 	if err != nil {
-		return m, d, err
+		return m, d, self, err
 	}
+	v := r.View()
 	found := chat.ByPerson(chat.MembersCalled(members, name))
 	wholePerson := len(found) == 1 && namesPerson(name, &found[0])
 	if wholePerson {
@@ -40,27 +58,23 @@ func (n *Node) memberCalled(
 		for _, m := range found {
 			nodes = append(nodes, m.Name)
 		}
-		return m, d, chat.Errorf(chat.CodeAmbiguous, "%q matches %d members of %s: %s.",
+		return m, d, self, chat.Errorf(chat.CodeAmbiguous, "%q matches %d members of %s: %s.",
 			name, len(found), v.Meta.Name, strings.Join(nodes, ", ")).
 			WithHint("Specify the member by node id or peer id; see `tertulia members --json`.")
 	case len(found) == 0:
-		return m, d, chat.Errorf(chat.CodeNotFound, "%s has no member %q.", v.Meta.Name, name).
+		return m, d, self, chat.Errorf(chat.CodeNotFound, "%s has no member %q.", v.Meta.Name, name).
 			WithHint("`tertulia members` lists the members.")
 	}
-	if err := v.RequireAdmin(about); err != nil {
-		return m, d, err
-	}
 	m = found[0]
-	self := members[slices.IndexFunc(members, func(m chat.Member) bool { return m.Self })]
-	if !m.Self && !self.Outranks(&m) {
-		return m, d, errOutranked(v, &m)
+	if i := slices.IndexFunc(members, func(m chat.Member) bool { return m.Self }); i >= 0 {
+		self = members[i]
 	}
 	at := slices.IndexFunc(v.Members, func(x dag.Member) bool { return p2p.PeerIDOf(x.Device) == m.PeerID })
 	device := v.Members[at].Device
 	if wholePerson {
-		return m, v.DevicesWith(device), nil
+		return m, v.DevicesWith(device), self, nil
 	}
-	return m, []ordering.DeviceKey{device}, nil
+	return m, []ordering.DeviceKey{device}, self, nil
 }
 
 // errOutranked explains that this device cannot act against the senior administrator m, and says who can.
@@ -82,7 +96,8 @@ func errOutranked(v *roomview.View, m *chat.Member) error {
 	if elders := admins[:seniority]; len(elders) > 0 {
 		return err.WithHint("Ask %s.", strings.Join(elders, " or "))
 	}
-	return err.WithHint("The creator of a room cannot lose administrator rights.")
+	return err.WithHint("The creator of a room cannot lose administrator rights. " +
+		"If that computer is lost, go on without it: tertulia rooms continue ROOM --without MEMBER")
 }
 
 // namesPerson reports whether name, which matches m, stands for all devices of m's person and not for m alone.

@@ -20,9 +20,21 @@ const maxPostponement = 90 * host.Day
 
 // DeleteRoom deletes a room that this device has left, including its files. If the members may still need this copy
 // and force is not set, it fails with chat.CodeConflict. The node then deletes the room by itself, as soon as they no
-// longer need it.
+// longer need it. The rooms that it continues are deleted in the same way.
 func (n *Node) DeleteRoom(ctx context.Context, ref string, force bool) error {
-	r, err := n.retire(ctx, ref, force)
+	r, err := n.findLeft(ref)
+	if err != nil {
+		return err
+	}
+	if old := n.rooms.Predecessor(r.ID); old != nil && old.View().IsLeft() {
+		if err := old.SetFollowed(ctx, r.ID, false); err != nil {
+			return err
+		}
+		if err := n.DeleteRoom(ctx, old.ID.String(), force); err != nil && chat.CodeOf(err) != chat.CodeConflict {
+			return err
+		}
+	}
+	r, err = n.retire(ctx, r.ID.String(), force)
 	if err != nil {
 		return err
 	}
@@ -30,16 +42,25 @@ func (n *Node) DeleteRoom(ctx context.Context, ref string, force bool) error {
 	return n.eraser.Erase(n.host.Ctx, r.ID) // finish even if the caller cancels
 }
 
-// retire finds a room that was left, stops it and marks it as dropped on disk.
-func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Room, error) {
-	n.rooms.Entering.Lock()
-	defer n.rooms.Entering.Unlock()
-	left := slices.DeleteFunc(slices.Clone(n.rooms.All()), func(r *replica.Room) bool { return !r.View().IsLeft() })
+// findLeft returns a room that this device has left. A name means the successor of a room that has been continued.
+func (n *Node) findLeft(ref string) (*replica.Room, error) {
+	left := slices.DeleteFunc(slices.Clone(n.rooms.All()), func(r *replica.Room) bool {
+		v := r.View()
+		return !v.IsLeft() || v.IsContinued() && v.Meta.Name == ref
+	})
 	r, err := registry.FindAmong(left, ref)
 	if chat.CodeOf(err) == chat.CodeNotFound {
 		err = chat.Errorf(chat.CodeNotFound, "%q is not a room that this node has left.", ref).
 			WithHint("Leave the room first. `tertulia space` lists the rooms that can be deleted.")
 	}
+	return r, err
+}
+
+// retire finds a room that was left, stops it and marks it as dropped on disk.
+func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Room, error) {
+	n.rooms.Entering.Lock()
+	defer n.rooms.Entering.Unlock()
+	r, err := n.findLeft(ref)
 	if err != nil {
 		return nil, err
 	}

@@ -46,11 +46,11 @@ func (n *Node) ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared
 	}
 	var only *ordering.File
 	if what.Message != "" {
-		_, row, err := n.history.FileIn(ctx, what.Room, what.Message)
+		holder, row, err := n.history.FileIn(ctx, what.Room, what.Message)
 		if err != nil {
 			return chat.Cleared{}, err
 		}
-		only = row.Line.File
+		r, only = holder, row.Line.File
 	}
 	return n.cache.ClearRoom(ctx, r, only, what.Force)
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
@@ -25,6 +26,29 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	if err != nil {
 		return chat.Info{}, err
 	}
+	if !earlier.Is(id) {
+		return n.infoIn(ctx, r, id)
+	}
+	holder, idThere := earlier.Locate(ref, id)
+	old, err := n.rooms.Find(ctx, holder)
+	if err != nil {
+		return chat.Info{}, err
+	}
+	info, err := n.infoIn(ctx, old, idThere)
+	if err != nil {
+		return info, err
+	}
+	inOld := info.Message
+	n.history.ShowIn(r, &info.Message)
+	info.Message.Index, info.Message.Hash = inOld.Index, inOld.Hash // the details describe the earlier room's order
+	for i := range info.Parents {
+		info.Parents[i].ID = earlier.ID(info.Parents[i].ID, inOld.RoomID)
+	}
+	return info, nil
+}
+
+// infoIn is Info for a message that was written in r.
+func (n *Node) infoIn(ctx context.Context, r *replica.Room, id string) (chat.Info, error) {
 	row, err := n.history.Row(ctx, r, id)
 	if err != nil {
 		return chat.Info{}, err
@@ -248,6 +272,13 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	wasNearby := r.View().Room.Settings.Nearby
 	if err := r.SetSettings(ctx, s); err != nil {
 		return err
+	}
+	for _, old := range n.rooms.Predecessors(r) { // their messages count as messages of r
+		inherited := old.View().Room.Settings
+		inherited.KeepDays, inherited.HideRead, inherited.FetchBelow = s.KeepDays, s.HideRead, s.FetchBelow
+		if err := old.SetSettings(ctx, inherited); err != nil {
+			return err
+		}
 	}
 	n.cache.ScheduleCarrying() // the threshold for automatic downloads may allow it now
 	if s.Nearby || wasNearby {

@@ -89,6 +89,9 @@ func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 // retries until it is admitted or refused. If the device is already a member, JoinRoom returns the existing
 // room.
 func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
+	if old, offer := n.offerBehind(link); offer != nil {
+		return n.follow(ctx, old, offer)
+	}
 	room, err := n.useInvite(ctx, link)
 	if err != nil {
 		return room, err
@@ -154,6 +157,9 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 	}
 	if r.IsArchive() {
 		return n.archives.DropArchive(ctx, r)
+	}
+	if err := n.leavePredecessors(ctx, r); err != nil {
+		return err
 	}
 	return n.leave(r)
 }

@@ -451,6 +451,7 @@ func (n *Node) Run(ctx context.Context) error {
 		close(n.ready)
 		n.host.Go(n.devices.Run)
 		n.host.Go(n.personal.Run)
+		n.host.Go(n.tendSuccessors)
 		<-roomsCtx.Done()
 	} else if roomsCtx.Err() != nil {
 		err = nil // startup was interrupted, which is not an error

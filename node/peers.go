@@ -97,7 +97,9 @@ func (n *Node) membersChanged() {
 		}
 		for tie, devices := range [...][]ordering.DeviceKey{p2p.Distant: present, p2p.Calm: near, p2p.Quick: quick} {
 			for _, d := range devices {
-				ties[d] = max(ties[d], p2p.LinkPriority(tie))
+				if !v.HasLeftBehind(d) {
+					ties[d] = max(ties[d], p2p.LinkPriority(tie))
+				}
 			}
 		}
 	}
@@ -419,7 +421,7 @@ var errAdmissionPending = errors.New("node: the peer's admission has not arrived
 // returns nil.
 func (n handler) roomFor(d ordering.DeviceKey, id ordering.RoomID) *replica.Room {
 	r := n.rooms.Room(id)
-	if r == nil || !r.View().Keeps(d) {
+	if r == nil || !r.View().Keeps(d) || r.View().HasLeftBehind(d) {
 		n.host.Count(ordering.NotMember)
 		return nil
 	}

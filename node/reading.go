@@ -7,11 +7,14 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/phones"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // MarkRead advances this node's read position in a room. The position never moves backwards.
@@ -29,12 +32,21 @@ func (n *Node) MarkSeen(ctx context.Context, ref string, ids []string) error {
 	if !host.IsOwner(ctx) {
 		return host.ErrPhone
 	}
+	for holder, ids := range earlier.ByRoom(ref, ids[:min(len(ids), chat.MaxPage)]) {
+		if err := n.markSeenIn(ctx, holder, ids); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (n *Node) markSeenIn(ctx context.Context, ref string, ids []string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
 		return err
 	}
 	var lines []ordering.EntryID
-	for _, id := range ids[:min(len(ids), chat.MaxPage)] {
+	for _, id := range ids {
 		row, err := n.history.Row(ctx, r, id)
 		if err != nil {
 			return err
@@ -50,6 +62,46 @@ func (n *Node) markRead(ctx context.Context, ref, position string, knownUnread *
 	if err != nil {
 		return err
 	}
+	predecessors := n.rooms.Predecessors(r)
+	if len(predecessors) == 0 {
+		return n.markReadIn(ctx, r, position, knownUnread)
+	}
+	room, err := n.history.RoomOf(ctx, r)
+	if err != nil || knownUnread != nil && room.FirstUnread != "" && room.FirstUnread != *knownUnread {
+		return err
+	}
+	position, depth := earlier.SplitPosition(position)
+	isPhone := host.PhoneOf(ctx) != nil // a phone user's marks cover only the room itself
+	if depth > len(predecessors) || depth > 0 && isPhone {
+		return nil
+	}
+	if earlier.Is(room.FirstUnread) {
+		if err := n.markAllRead(ctx, predecessors[depth:]); err != nil {
+			return err
+		}
+	}
+	if depth > 0 {
+		r = predecessors[depth-1]
+	}
+	return n.markReadIn(ctx, r, position, nil)
+}
+
+// markAllRead marks all messages that were written in the given rooms as read.
+func (n *Node) markAllRead(ctx context.Context, rooms []*replica.Room) error {
+	for _, r := range rooms {
+		newest, _, _, err := n.host.Store.Page(ctx, r.ID, storage.Query{Limit: 1})
+		if err == nil && len(newest) > 0 {
+			err = n.markReadIn(ctx, r, hex.EncodeToString(newest[0].Place()), nil)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// markReadIn marks the messages that were written in r as read, up to a position of r.
+func (n *Node) markReadIn(ctx context.Context, r *replica.Room, position string, knownUnread *string) error {
 	to, err := history.PositionBytes(position)
 	if err != nil {
 		return err
@@ -90,6 +142,7 @@ func (n *Node) MarkSetRead(ctx context.Context, ref string, read chat.MessageSet
 // ConfirmRead sends a receipt that a local user has read up to the message id. The position never moves
 // backwards.
 func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error {
+	ref, id = earlier.Locate(ref, id)
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
 		return err

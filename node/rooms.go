@@ -77,6 +77,7 @@ func (n *Node) Overview(ctx context.Context) (chat.View, error) {
 // may write in no room, so a room that lacks the removal is shown as closed too.
 func (n *Node) completeRoom(ctx context.Context, id ordering.RoomID, room *chat.Room) {
 	n.phones.Complete(ctx, id, room)
+	n.completeSuccessor(ctx, id, room)
 	room.VisibleHere = room.Settings.Nearby && room.MayInvite() && n.visibility.IsHere(id)
 	seemsOpen := room.State == chat.Joined && room.Waiting.Reason != chat.WaitRemoved
 	if seemsOpen && n.devices.Removed() {

@@ -45,3 +45,17 @@ func (s *Store) RoomProfileLinesBefore(ctx context.Context, room ordering.RoomID
 	values := args{room[:], ordering.ClientRoomProfile + field + "/", ordering.MaxMembers, place == nil, place}
 	return query.All(ctx, s.stmts, "the room's profile", text, values, (*Row).columns)
 }
+
+// LastQuietLines returns each origin's last readable metadata line whose client id begins with prefix, for up to
+// ordering.MaxMembers origins, newest first.
+func (s *Store) LastQuietLines(ctx context.Context, room ordering.RoomID, prefix string) ([]Row, error) {
+	const text = `SELECT ` + rowColumns + ` FROM entries e
+		WHERE num IN (SELECT max(num) FROM entries e INDEXED BY lines_changing
+			WHERE room = ` + roomNum + ` AND about IS NOT NULL AND hidden = 0
+				AND about = 0 AND about_seq IS NULL AND move = 0 AND readable = 1
+				AND instr(bytes, CAST(?2 AS BLOB)) > 0 AND instr(portrait_id(` + packed.Bytes + `), ?2) = 1
+			GROUP BY origin)
+		ORDER BY num DESC LIMIT ?3`
+	values := args{room[:], prefix, ordering.MaxMembers}
+	return query.All(ctx, s.stmts, "last quiet lines", text, values, (*Row).columns)
+}

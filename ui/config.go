@@ -250,6 +250,8 @@ type RoomState struct {
 
 	AdvisedClass bool `toml:"advised_class"` // the advice to restrict inviting was dismissed
 
+	Offers string `toml:"offers,omitempty"` // space-separated IDs of the successors whose offers were dismissed
+
 	AdvisedMailbox bool `toml:"advised_mailbox,omitempty"` // unused; earlier versions saved it
 
 	Reacted string `toml:"reacted,omitempty"` // space-separated IDs of the user's messages with unseen reactions

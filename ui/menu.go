@@ -76,6 +76,7 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 		add(true, phrase.FolderAdd, theme.FolderNewIcon(), func() { m.folders.AskFor(room.ID, m.at) })
 		items = append(items, fyne.NewMenuItemSeparator())
 	}
+	shared(actions.Offers(&room), theme.MailForwardIcon())
 	add(true, phrase.About, theme.InfoIcon(), func() { m.dialogs.rooms.ShowRoom(room) })
 	add(open && !archive && !room.Private(), phrase.Network, kit.NetworkIcon, m.pages.openNetwork)
 	add(open, phrase.Search, theme.SearchIcon(), m.pages.openFinder)

@@ -57,7 +57,7 @@ func restoreViewState(s *State) *viewState {
 		if r.Top != "" {
 			m.places[id] = present.Place{ID: r.Top, Bottom: r.Bottom}
 		}
-		if a := (dismissedAdvice{r.Advised, r.AdvisedClass}); a != (dismissedAdvice{}) {
+		if a := (dismissedAdvice{r.Advised, r.AdvisedClass, r.Offers}); a != (dismissedAdvice{}) {
 			m.dismissed[id] = a
 		}
 	}
@@ -113,6 +113,7 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 		r := s.Rooms[id]
 		r.Advised = a.admin
 		r.AdvisedClass = a.class
+		r.Offers = a.offers
 		s.Rooms[id] = r
 	}
 	for _, folder := range m.folders {
@@ -181,7 +182,10 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 }
 
 // dismissedAdvice records which advice bars the user has dismissed in a room.
-type dismissedAdvice struct{ admin, class bool }
+type dismissedAdvice struct {
+	admin, class bool
+	offers       string // see RoomState.Offers
+}
 
 // adviceAfter is how many messages a small room has before its admin is asked to name a second one.
 const adviceAfter = 50

@@ -307,7 +307,7 @@ func (w *Window) show(s *present.Snapshot) {
 	// Update everything that affects the list's height before scrolling the list.
 	w.updateAdvice(s, &room, entered, trouble != "")
 	writesAgain := w.room.AllowWriting(&room, whyClosed)
-	w.room.ShowMessages(s, room.Total, s.Jumps != before.Jumps)
+	w.room.ShowMessages(s, room.EarlierTotal+room.Total, s.Jumps != before.Jumps)
 	if s.Room != before.Room || hasJumped && s.Aim.Kind == present.ScrollToMessage {
 		w.pages.closeShared()
 	}
@@ -369,6 +369,9 @@ func (w *Window) updateBars(s *present.Snapshot, room *chat.Room, trouble string
 // updateAdvice updates the advice bar. entered means that the room has just been opened, and trouble that it shows a
 // warning bar.
 func (w *Window) updateAdvice(s *present.Snapshot, room *chat.Room, entered, trouble bool) {
+	if w.showOffers(room) {
+		return
+	}
 	hasMark := !trouble && rowview.HasLastingMark(s.Rows, room, w.session.Now())
 	if !w.viewState.explainMark(w.notice.Advice, room.ID, hasMark, w.room.IsWatched()) {
 		w.viewState.advise(w.notice.Advice, room, entered, trouble)

@@ -232,6 +232,11 @@ func Room(r chat.Room) *pb.RoomInfo {
 		Outsiders:   r.Outsiders,
 		Mailboxes:   Mailboxes(r.Mailboxes),
 		Settlers:    r.Settlers,
+
+		Offers:       each(r.Offers, offer),
+		Continues:    r.Continues,
+		EarlierTotal: r.EarlierTotal,
+		Successor:    r.Successor,
 	}
 	if r.State == chat.Joining || r.State == chat.Failed {
 		info.Reason = words.Waiting(r.ID, r.Waiting)
@@ -302,6 +307,11 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		Outsiders:   r.GetOutsiders(),
 		Mailboxes:   ChatMailboxes(r.GetMailboxes()),
 		Settlers:    r.GetSettlers(),
+
+		Offers:       each(r.GetOffers(), chatOffer),
+		Continues:    r.GetContinues(),
+		EarlierTotal: r.GetEarlierTotal(),
+		Successor:    r.GetSuccessor(),
 	}
 	if r.GetLast() != nil {
 		last := ChatMessage(r.GetLast())

@@ -2,6 +2,7 @@ package terminal
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"tertulia/chat"
@@ -258,6 +259,17 @@ type RoomLine struct {
 	WithID    string        `json:"with_id,omitempty"`   // the sender_id of the other person
 	Request   bool          `json:"request,omitempty"`   // it waits for `rooms accept` or `rooms refuse`
 	Outsiders []string      `json:"outsiders,omitempty"` // see chat.Room
+
+	Offers    []OfferLine `json:"offers,omitempty"`    // for `rooms follow`
+	Continues []string    `json:"continues,omitempty"` // the ids of the earlier rooms, newest first
+}
+
+// OfferLine is an offer to continue a room, as JSON.
+type OfferLine struct {
+	RoomID   string   `json:"room_id"`
+	By       string   `json:"by"`
+	LeftOut  []string `json:"left_out,omitempty"`
+	Included bool     `json:"included"`
 }
 
 // RoomLines returns rooms as JSON values.
@@ -282,6 +294,11 @@ func RoomLines(rs []chat.Room) []RoomLine {
 			Phones:           r.Phones,
 			PhonesHere:       r.PhonesHere,
 			DisappearSeconds: int(r.Timer.Seconds()),
+			Continues:        r.Continues,
+		}
+		for _, o := range r.Offers {
+			offer := OfferLine{RoomID: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included}
+			lines[i].Offers = append(lines[i].Offers, offer)
 		}
 		if r.State != chat.Archived {
 			lines[i].Waiting = words.ForPrograms(words.RoomWaiting(&r))
@@ -312,7 +329,7 @@ func RoomWords(r chat.Room) string {
 	if r.Private() {
 		about = privateWords(&r) + namesakeWarning(r.With.Name, r.With.Namesake)
 	}
-	text := fmt.Sprintf("%-20s %.12s  %s, %s", Escape(r.Name), r.ID, about, count(r.Total, "message"))
+	text := fmt.Sprintf("%-20s %.12s  %s, %s", Escape(r.Name), r.ID, about, count(r.EarlierTotal+r.Total, "message"))
 	if r.Unread > 0 {
 		text += fmt.Sprintf(", %d unread", r.Unread)
 	}
@@ -324,6 +341,12 @@ func RoomWords(r chat.Room) string {
 	}
 	if len(r.Outsiders) > 0 {
 		text += "  " + Escape(outsiderWords(r.Outsiders))
+	}
+	for i := range r.Offers {
+		text += "  " + Escape(words.Offer(&r.Offers[i]))
+	}
+	if slices.ContainsFunc(r.Offers, func(o chat.Offer) bool { return o.Included }) {
+		text += fmt.Sprintf(" To agree: tertulia rooms follow %.12s", r.ID)
 	}
 	return text
 }

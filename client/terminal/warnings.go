@@ -195,11 +195,11 @@ func adminWarning(w chat.Warning) (message, hint string) {
 		message = fmt.Sprintf(
 			"%s no longer has an administrator, so newcomers need no approval: anybody with an invite can join.",
 			w.Room)
-		hint = "To require approval again, create a new room."
+		hint = fmt.Sprintf("To require approval again, continue the room as its new administrator: tertulia rooms continue %.12s", w.RoomID)
 		return message, hint
 	case chat.WarnLoneAdmin:
 		message = fmt.Sprintf("Only this node can remove members of %s or rename the room. "+
-			"If this computer is lost, nobody can.", w.Room)
+			"If this computer is lost, the others must continue in a new room.", w.Room)
 		hint = "Make somebody else an administrator, too: tertulia members promote ROOM NODE"
 		return message, hint
 	case chat.WarnNewcomer:
@@ -234,7 +234,7 @@ func splitWarning(w chat.Warning) (message, hint string) {
 	if w.Creator {
 		hint = "People can keep sending messages. To make all members adopt this node's order"
 	}
-	return words.Split, fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID)
+	return words.Split, fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID) + unlessCreator(w)
 }
 
 // oldVoterWarning reports that a restored node's earlier copy still has its vote.
@@ -244,7 +244,15 @@ func oldVoterWarning(w chat.Warning) (message, hint string) {
 	if w.Creator {
 		hint = "People can keep sending messages. If the earlier copy is permanently gone, continue without it"
 	}
-	return words.OldVoter(w.Members), fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID)
+	return words.OldVoter(w.Members), fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID) + unlessCreator(w)
+}
+
+// unlessCreator returns the advice for a member that depends on the creator's computer, and "" on that computer.
+func unlessCreator(w chat.Warning) string {
+	if w.Creator {
+		return ""
+	}
+	return words.WithoutCreator(w.RoomID)
 }
 
 // clockWarning reports that this computer's clock differs from that of other members.
@@ -305,7 +313,7 @@ func majorityHint(w chat.Warning) string {
 	case w.Creator:
 		return lost + "this node can continue without them: tertulia rooms recover ROOM"
 	}
-	return lost + "the node that created the room can continue without them."
+	return lost + "the node that created the room can continue without them." + unlessCreator(w)
 }
 
 func removedVotersHint(w chat.Warning) string {
@@ -315,7 +323,7 @@ func removedVotersHint(w chat.Warning) string {
 	}
 	return fmt.Sprintf("People can keep sending messages. If that computer will not be online again, "+
 		"%s can continue without its vote: tertulia rooms recover %.12s",
-		who, w.RoomID)
+		who, w.RoomID) + unlessCreator(w)
 }
 
 func undeliveredWarning(w chat.Warning) (message, hint string) {

@@ -1,16 +1,30 @@
 // Package capability resolves the optional interfaces of a node.
 //
-// [chat.Node] is a released interface and cannot gain methods, so each later group of calls has an interface of its
-// own. Callers use [Of] to find out which of them a node implements.
+// [chat.Node] and the other interfaces of package chat are released, and cannot gain methods. New calls therefore go into
+// [Extended]. Callers use [Of] to find out which interfaces a node implements.
 package capability
 
-import "tertulia/chat"
+import (
+	"context"
+
+	"tertulia/chat"
+)
+
+// Extended has the calls that were added after version 0.4.0. It is internal, so it can gain methods. The API serves it as
+// ExtendedService, which guests cannot call.
+type Extended interface {
+	// ContinueRoom creates a successor of a group, offers it to the members, and follows it.
+	ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.Room, error)
+	// FollowRoom agrees to the offer of the room with the ID successor, and returns that room.
+	FollowRoom(ctx context.Context, room, successor string) (chat.Room, error)
+}
 
 // Set holds a node as each of the optional interfaces. A field is nil if the node does not implement that interface.
 type Set struct {
 	Cards           chat.Cards
 	CarefulReading  chat.CarefulReading
 	Claims          chat.Claims
+	Extended        Extended
 	Internet        chat.Internet
 	LastingExporter chat.LastingExporter
 	LastingPhones   chat.LastingPhones
@@ -37,6 +51,7 @@ func Of(node any) Set {
 	s.Cards, _ = node.(chat.Cards)
 	s.CarefulReading, _ = node.(chat.CarefulReading)
 	s.Claims, _ = node.(chat.Claims)
+	s.Extended, _ = node.(Extended)
 	s.Internet, _ = node.(chat.Internet)
 	s.LastingExporter, _ = node.(chat.LastingExporter)
 	s.LastingPhones, _ = node.(chat.LastingPhones)

@@ -19,6 +19,7 @@ func TestOfFillsEveryFieldForACompleteNode(t *testing.T) {
 		chat.Cards
 		chat.CarefulReading
 		chat.Claims
+		Extended
 		chat.Internet
 		chat.LastingExporter
 		chat.LastingPhones

@@ -55,6 +55,7 @@ const (
 	AbsentDevice Purpose = Portrait + "device/"       // a linked device of the author that has not named its owner yet
 	Letter       Purpose = Portrait + "letter/"       // a sealed letter to a linked device of the author
 	Mailboxes    Purpose = Portrait + "mailbox/"      // the mailboxes that hold requests for a person
+	Offer        Purpose = Portrait + "offer/"        // an offer to continue the room in a successor, or its withdrawal
 	Release      Purpose = Portrait + "release/"      // the advance release of a disappearing message or its edit
 	Received     Purpose = Portrait + "received/"     // a device's delivery report for disappearing messages
 )
@@ -101,6 +102,7 @@ var rules = []rule{
 	{AbsentDevice, ordering.LinePortrait, isAny},
 	{Letter, ordering.LinePortrait, isAny},
 	{Mailboxes, ordering.LinePortrait, isAny},
+	{Offer, ordering.LinePortrait, isAny},
 	{Release, ordering.LinePortrait, isDigest},
 	{Received, ordering.LinePortrait, isAny},
 	{Portrait, ordering.LinePortrait, isAny},

@@ -68,6 +68,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	shown := door{
 		Room:      markup.VisibleLine(d.Room),
 		RoomID:    d.RoomID,
+		Continues: strings.Fields(d.Continues),
 		Host:      markup.VisibleLine(d.Host),
 		Mine:      d.Mine,
 		Name:      d.Name,

@@ -189,6 +189,8 @@ type door struct {
 	// The room's name and id. Omitted with `mine`, which gives the node's owner access to all rooms.
 	Room   string `json:"room,omitempty"`
 	RoomID string `json:"roomId,omitempty"`
+	// The ids of the rooms that this room continues, newest first. A browser that has a person in one of them keeps that person.
+	Continues []string `json:"continues,omitempty"`
 	// The name of the person whose computer runs the node.
 	Host string `json:"host,omitempty"`
 	Mine bool   `json:"mine,omitempty"`

@@ -20,6 +20,7 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/internal/convert/transcript"
+	"tertulia/internal/earlier"
 	"tertulia/internal/file/userfile"
 )
 
@@ -76,6 +77,9 @@ the export. Disappearing messages stay in the export, unless you pass --no-disap
 		if err := writeTo(env, output, func(out io.Writer) error { return x.write(ctx, f, out) }); err != nil {
 			return err
 		}
+		if err := x.writeEarlierParts(ctx, env, f, output); err != nil {
+			return err
+		}
 		if _, known := transcript.FormatOf(output); !known && output != "" && format == "" {
 			env.Tell(fmt.Sprintf(
 				"The export is in JSON format, because the extension of %s is not recognized.", output),
@@ -103,6 +107,28 @@ type export struct {
 
 	noDisappearing bool
 	disappearing   int // number of disappearing messages read so far
+}
+
+// writeEarlierParts writes a signed export of each room that the room continues, beside output. Signatures hold only
+// within one room, so those messages cannot be in the same file.
+func (x *export) writeEarlierParts(ctx context.Context, env command.Env, f transcript.Format, output string) error {
+	if f.ForPeople() || f == transcript.History {
+		return nil
+	}
+	for i, id := range x.room.Continues {
+		if output == "" || userfile.IsSpecial(output) {
+			env.Tell("The messages from before the room was continued are left out.",
+				fmt.Sprintf("Use --output, or export them separately: tertulia export %.12s --tentative", id))
+			continue
+		}
+		part := &export{node: x.node, room: chat.Room{ID: id}, tentative: true, noDisappearing: x.noDisappearing}
+		name := earlier.FileName(output, i+1)
+		if err := writeTo(env, name, func(out io.Writer) error { return part.write(ctx, f, out) }); err != nil {
+			return err
+		}
+		env.Tell(fmt.Sprintf("Saved the messages from before the room was continued in %s.", name), "")
+	}
+	return nil
 }
 
 // tellOmitted says what an export without tentative messages lacks. A signed export also has a record for each edit,
@@ -193,8 +219,7 @@ func (x *export) readSigned(ctx context.Context, each func(object []byte) error)
 }
 
 func (x *export) read(ctx context.Context, each func(chat.Message) error) error {
-	query := client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}
-	return x.node.History(ctx, query, func(m chat.Message) error {
+	take := func(m chat.Message) error {
 		if m.WillDisappear() && m.Kind.Said() && !m.Deleted() {
 			x.disappearing++
 		}
@@ -203,7 +228,11 @@ func (x *export) read(ctx context.Context, each func(chat.Message) error) error 
 		}
 		x.files.Add(&m)
 		return each(m)
-	})
+	}
+	if err := readEarlier(ctx, x.node, &x.room, take); err != nil {
+		return err
+	}
+	return x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, take)
 }
 
 func transcribe(ctx context.Context, x *export, out io.Writer, page bool) error {

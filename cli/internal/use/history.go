@@ -16,6 +16,7 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/internal/convert/transcript"
+	"tertulia/internal/earlier"
 )
 
 func historyCommand(env command.Env) *cobra.Command {
@@ -64,7 +65,7 @@ func historyCommand(env command.Env) *cobra.Command {
 		if last > 0 {
 			err = c.Last(ctx, q.Room, last, q.Tentative, tell)
 		} else {
-			err = c.History(ctx, q, tell)
+			err = printHistory(ctx, env, c, q, !flags.json, tell)
 		}
 		// What came before a failure is printed too.
 		if flushErr := out.Flush(); err == nil {
@@ -76,6 +77,49 @@ func historyCommand(env command.Env) *cobra.Command {
 		return err
 	})
 	return cmd
+}
+
+// printHistory calls each for the messages that q selects. For people, a whole history begins with the rooms that the room
+// continues. Programs do not get those messages, because their indexes belong to other orders.
+func printHistory(
+	ctx context.Context,
+	env command.Env,
+	c *client.Client,
+	q client.HistoryQuery,
+	forPeople bool,
+	each func(chat.Message) error,
+) error {
+	if q.From > 1 {
+		return c.History(ctx, q, each)
+	}
+	room, err := c.Room(ctx, q.Room)
+	switch {
+	case err != nil:
+	case forPeople && q.Limit == 0:
+		err = readEarlier(ctx, c, &room, each)
+	case len(room.Continues) > 0:
+		env.Tell("The messages from before the room was continued are left out.",
+			fmt.Sprintf("To see them: tertulia history --room %.12s --tentative", room.Continues[0]))
+	}
+	if err != nil {
+		return err
+	}
+	return c.History(ctx, q, each)
+}
+
+// readEarlier calls each for the messages of the rooms that room continues, oldest first. It includes the tentative ones,
+// which may never become final.
+func readEarlier(ctx context.Context, c *client.Client, room *chat.Room, each func(chat.Message) error) error {
+	for i, id := range slices.Backward(room.Continues) {
+		err := c.History(ctx, client.HistoryQuery{Room: id, Tentative: true}, func(m chat.Message) error {
+			earlier.Show(&m, room.ID, i+1)
+			return each(m)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // reachesLastFinal reports whether the range that q selects extends to the room's newest final message, so that

@@ -64,6 +64,8 @@ func roomsCommand(env command.Env) *cobra.Command {
 		roomClassCommand(env),
 		roomPhonesCommand(env),
 		roomRecoverCommand(env),
+		roomContinueCommand(env),
+		roomFollowCommand(env),
 	)
 	cmd.AddCommand(directCommands(env)...)
 	return cmd
@@ -207,7 +209,8 @@ func roomRecoverCommand(env command.Env) *cobra.Command {
 If too many voters are permanently lost, this command lets the room continue without
 them. Only the room's creator can run it, or an administrator who took the voter role
 back from a lost mailbox. The creator can also use it to give all members the same
-order again, if restoring a backup has left them with two different orders.
+order again, if restoring a backup has left them with two different orders. If the
+creator's own computer is lost, see: tertulia rooms continue --help
 
 ` + recoveryRisk,
 	}

@@ -34,7 +34,8 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitAnswer:
 		return waitingForAnswer(w)
 	case chat.WaitSplit:
-		return Split + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room)
+		return Split + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room) +
+			WithoutCreator(room)
 	case chat.WaitDiffers:
 		return fmt.Sprintf("From message %d on, the order here differs from that of another member. "+
 			"Nothing more becomes final here. "+
@@ -48,6 +49,8 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitUnaccepted:
 		return "The others do not get your messages, because " + List(w.Members) +
 			" let you in and lost the right to do so before they learned of you. Ask one of them for a new invite."
+	case chat.WaitFollower:
+		return "Nobody who is in the new room can be reached." + joiningContinues + "somebody who has followed can."
 	case chat.WaitHistory:
 		return "Fetching the history."
 	case chat.WaitRestored:
@@ -65,11 +68,13 @@ func Waiting(room string, w chat.Waiting) string {
 // waitingForReturn names the absent members without whom no message becomes final.
 func waitingForReturn(room string, w chat.Waiting) string {
 	if w.Restored {
-		return OldVoter(w.Members) + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room)
+		return OldVoter(w.Members) + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room) +
+			WithoutCreator(room)
 	}
 	if w.Removed {
 		return RemovedVoters(w.Members) +
-			fmt.Sprintf(" If nobody has, the room's creator can repair that: tertulia rooms recover %.12s", room)
+			fmt.Sprintf(" If nobody has, the room's creator can repair that: tertulia rooms recover %.12s", room) +
+			WithoutCreator(room)
 	}
 	if len(w.Former) > 0 {
 		return PassedVotes(w.Former, w.Members)

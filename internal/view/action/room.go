@@ -20,6 +20,7 @@ func (s Set) RoomMenu(room string) Action {
 			return nil, err
 		}
 		d := &Dialog{Title: markup.VisibleLine(r.Name), Text: roomtext.RoomState(s.Lang, &r), Items: offered(
+			s.Offers(&r),
 			s.Archive(&r),
 			s.Pin(&r),
 			s.Read(&r),
@@ -29,6 +30,7 @@ func (s Set) RoomMenu(room string) Action {
 			s.Describe(&r),
 			s.Timer(&r),
 			s.whoJoins(&r), s.invites(&r), s.Projector(&r), s.print(&r), s.showRoomMailboxes(&r),
+			s.Continue(&r),
 		)}
 		if waiting := roomtext.DeliveryText(s.Lang, &r); waiting != "" {
 			d.Notes = []string{waiting}

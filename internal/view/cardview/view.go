@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
@@ -176,12 +177,19 @@ func Of(c *chat.Card, r Reader) *View {
 	if c.Topic != "" && !spansMeeting && !isEmptyList {
 		v.Topic = markup.VisibleLine(c.Topic)
 	}
+	isFrozen := earlier.Is(c.ID)
+	r.Plays = r.Plays && !isFrozen
 	open := r.Plays && !c.Closed
 	draw(v, c, r, open)
 	if v.Kind == v.Title { // such as an agenda that is called "Agenda"
 		v.Kind = ""
 	}
+	if isFrozen {
+		v.Docked, v.Due = false, false
+	}
 	switch {
+	case isFrozen && !c.Closed && c.Type != chat.CardMinutes:
+		v.Notes = []string{r.tr(phrase.CardEarlier)}
 	case c.Abandoned && c.Type != chat.CardMinutes: // minutes do not have to be closed
 		drawAbandoned(v, c, r)
 	case c.Overdue:

@@ -2,9 +2,11 @@ package present
 
 import (
 	"context"
+	"strconv"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 )
 
 // This file maps between the loaded range and the scroll bar, which spans a room's whole history. Final messages are
@@ -12,6 +14,10 @@ import (
 
 // seek loads the page that starts near the nth message of room, counting from 0. It returns the same as loadPage.
 func (f *Feed) seek(ctx context.Context, room *chat.Room, n uint64) (string, error) {
+	if n < room.EarlierTotal { // the rooms before the last earlier one are reached by scrolling
+		return f.loadPage(ctx, chat.PageQuery{After: earlier.Position(FinalPosition(n), 1)})
+	}
+	n -= room.EarlierTotal
 	if room.Total > 0 && room.FinalIndex > room.Total { // edits and reactions also take up indexes
 		n = uint64(float64(n) * float64(room.FinalIndex) / float64(room.Total))
 	}
@@ -34,10 +40,24 @@ func (f *Feed) seek(ctx context.Context, room *chat.Room, n uint64) (string, err
 // before returns the number of messages that precede the loaded range. It is an estimate if the range starts
 // among the tentative messages.
 func (f *Feed) before(room *chat.Room) uint64 {
+	if len(f.Messages) == 0 || !f.Older {
+		return 0
+	}
+	position, depth := earlier.SplitPosition(f.Messages[0].Position)
+	if depth == 0 {
+		return room.EarlierTotal + f.beforeInRoom(room)
+	}
+	index, err := strconv.ParseUint(position, 16, 64)
+	if err != nil { // a tentative position, which is near the end of its room
+		return room.EarlierTotal - min(room.EarlierTotal, uint64(len(f.Messages)))
+	}
+	return min(index, room.EarlierTotal)
+}
+
+// beforeInRoom is like before for a loaded range that starts in the room itself. It does not count earlier rooms.
+func (f *Feed) beforeInRoom(room *chat.Room) uint64 {
 	most := max(room.Total, uint64(len(f.Messages))) - uint64(len(f.Messages))
 	switch {
-	case len(f.Messages) == 0 || !f.Older:
-		return 0
 	case f.Messages[0].Index > 0: // capped, because edits and reactions also use up indexes
 		return min(f.Messages[0].Index-1, most)
 	case !f.Newer:

@@ -314,7 +314,7 @@ func (s *Session) setRooms(rooms []chat.Room) {
 	}
 	s.view.Rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool {
 		_, leaving := s.leaving.Load(r.ID)
-		return leaving
+		return leaving || r.Successor != ""
 	})
 }
 

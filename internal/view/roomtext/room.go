@@ -155,6 +155,7 @@ var closedTexts = map[chat.WaitReason]string{
 	chat.WaitCreator:    phrase.WaitCreator,
 	chat.WaitApproval:   phrase.WaitApproval,
 	chat.WaitMailbox:    phrase.WaitMailbox,
+	chat.WaitFollower:   phrase.WaitFollower,
 	chat.WaitDeclined:   phrase.WaitDeclined,
 	chat.WaitExpired:    phrase.WaitExpired,
 	chat.WaitRevoked:    phrase.WaitRevoked,
@@ -197,9 +198,12 @@ func RoomAvatarKey(r *chat.Room) string {
 	return cmp.Or(r.With.ID, r.ID)
 }
 
-// SuccessorOf returns the id of the private room that replaced the room gone, or "". A room is replaced when
-// two people open a direct conversation with each other at the same time.
+// SuccessorOf returns the id of the room that replaced the room gone, or "". A room is replaced when the user follows an
+// offer to continue it, or when two people open a direct conversation with each other at the same time.
 func SuccessorOf(gone string, before, now []chat.Room) string {
+	if i := slices.IndexFunc(now, func(r chat.Room) bool { return slices.Contains(r.Continues, gone) }); i >= 0 {
+		return now[i].ID
+	}
 	was := RoomIn(before, gone)
 	if !was.Private() || HasRoom(now, gone) {
 		return ""

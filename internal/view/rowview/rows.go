@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
@@ -635,8 +636,11 @@ func CanRead(m *chat.Message) bool { return m.Kind.Said() && !m.Unreadable && !m
 // MayEdit reports whether the reader may edit m.
 func MayEdit(m *chat.Message) bool {
 	isOrdinary := m.Forwarded == "" && m.Card == "" && m.Result == nil
-	return Own(m) && CanRead(m) && isOrdinary
+	return Own(m) && MayAnswer(m) && isOrdinary
 }
+
+// MayAnswer reports whether m can get replies, reactions and pins, in a room in which the reader may write.
+func MayAnswer(m *chat.Message) bool { return CanRead(m) && !earlier.Is(m.ID) }
 
 // ownDeviceTexts holds the notices for a person linking or removing one of their own devices.
 var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: phrase.DeviceLinked, chat.KindRemoved: phrase.DeviceRemoved}

@@ -271,7 +271,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *rowview.Row, limit int) *Row {
 	}
 	row.MayForward = sc.Mine && rowview.HasContent(*m)
 	if room, _ := s.OpenedRoom(); rowview.CanRead(m) && roomtext.MayWrite(&room) {
-		row.MayReply = true
+		row.MayReply = rowview.MayAnswer(m)
 		row.MayEdit = rowview.MayEdit(m)
 		row.MayDelete = rowview.Own(m) || room.Admin
 	}

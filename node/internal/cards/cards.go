@@ -12,6 +12,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/async/wake"
+	"tertulia/internal/earlier"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
@@ -54,7 +55,7 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *histor
 	}
 }
 
-// Cards returns cards of a room, oldest first.
+// Cards returns cards of a room, oldest first. Only q.IDs can select cards of the rooms that it continues.
 func (k *Manager) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card, err error) {
 	r, err := k.rooms.Find(ctx, q.Room)
 	if err != nil {
@@ -63,6 +64,41 @@ func (k *Manager) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card
 	if len(q.IDs) > chat.MaxCards || q.Newest < 0 || q.Newest > chat.MaxCards {
 		return nil, chat.Errorf(chat.CodeInvalid, "At most %d cards can be read at once.", chat.MaxCards)
 	}
+	for _, old := range slices.Backward(k.rooms.Predecessors(r)) {
+		cards, err := k.earlierCards(ctx, old, r, q)
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, cards...)
+	}
+	q.IDs = slices.DeleteFunc(slices.Clone(q.IDs), earlier.Is)
+	cards, err := k.cardsOf(ctx, r, q)
+	return append(list, cards...), err
+}
+
+// earlierCards returns the cards of old that q names, as its successor shows them.
+func (k *Manager) earlierCards(ctx context.Context, old, successor *replica.Room, q chat.CardQuery) ([]chat.Card, error) {
+	named := chat.CardQuery{Username: q.Username, Names: q.Names}
+	for _, id := range q.IDs {
+		if _, idThere := earlier.Locate("", id); earlier.ID(idThere, old.ID.String()) == id {
+			named.IDs = append(named.IDs, idThere)
+		}
+	}
+	if len(named.IDs) == 0 {
+		return nil, nil
+	}
+	cards, err := k.cardsOf(ctx, old, named)
+	for i := range cards {
+		c := &cards[i]
+		c.ID = earlier.ID(c.ID, c.RoomID)
+		c.ReplacedBy = earlier.ID(c.ReplacedBy, c.RoomID)
+		c.RoomID = successor.ID.String()
+	}
+	return cards, err
+}
+
+// cardsOf returns the cards that q selects among those that were opened in r.
+func (k *Manager) cardsOf(ctx context.Context, r *replica.Room, q chat.CardQuery) (list []chat.Card, err error) {
 	reader := k.reader(ctx, r, q.Username)
 	reader.Names = q.Names
 	err = k.withRoomCards(ctx, r, func(t *roomCards) error {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/minutes"
@@ -16,6 +17,7 @@ import (
 
 // Minutes writes the document of a chat.CardMinutes card to w.
 func (k *Manager) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
+	room, id = earlier.Locate(room, id)
 	r, err := k.rooms.Find(ctx, room)
 	if err != nil {
 		return err

@@ -5,6 +5,7 @@ package compose
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -12,6 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/emoji"
+	"tertulia/internal/earlier"
 	"tertulia/node/internal/cards"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/history"
@@ -19,6 +21,7 @@ import (
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -53,9 +56,13 @@ func New(
 // sendBatch submits a non-empty batch of drafts together and returns their outcomes.
 func (s *Sender) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
 	outcomes := make([]chat.Outcome, len(drafts))
+	if d := drafts[0]; earlier.Is(d.ReplyTo) { // such a draft is alone in its batch
+		d.Room, d.ReplyTo = earlier.Locate(d.Room, d.ReplyTo)
+		drafts = []chat.Draft{d}
+	}
 	r, err := s.rooms.FindToWrite(ctx, s.successor(drafts[0].Room))
 	if err == nil {
-		err = r.View().MayTalk()
+		err = cmp.Or(r.View().MayTalk(), s.checkNotContinued(ctx, r.View(), drafts))
 	}
 	switch {
 	case err != nil:
@@ -70,6 +77,19 @@ func (s *Sender) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outc
 		}
 	}
 	return outcomes
+}
+
+// checkNotContinued refuses all drafts but deletions in a room that has been continued, because the devices that were left
+// behind can still read that room. The refusal is temporary for a phone that has yet to move to the successor.
+func (s *Sender) checkNotContinued(ctx context.Context, v *roomview.View, drafts []chat.Draft) error {
+	addsContent := func(d chat.Draft) bool { return d.Kind != chat.KindDeleted }
+	if !v.IsContinued() || s.allowsReserved || !slices.ContainsFunc(drafts, addsContent) {
+		return nil
+	}
+	if phone := host.PhoneOf(ctx); phone != nil && phone.Room == v.Room.ID {
+		return chat.Errorf(chat.CodeBusy, "This computer is still joining %s.", v.Meta.Name)
+	}
+	return v.ErrContinued()
 }
 
 func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft) (replica.Message, error) {
@@ -241,11 +261,11 @@ func (s *Sender) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 }
 
 // batchLen returns how many leading drafts can be sent as one batch. A deletion needs earlier edits to be on
-// disk first, and a card move needs earlier moves.
+// disk first, and a card move needs earlier moves. A draft about a message of a continued room goes to that room.
 func batchLen(drafts []chat.Draft) int {
 	edited := false
 	for i := range drafts {
-		if edited && drafts[i].Kind == chat.KindDeleted || isOfCard(&drafts[i]) {
+		if edited && drafts[i].Kind == chat.KindDeleted || isOfCard(&drafts[i]) || earlier.Is(drafts[i].ReplyTo) {
 			return max(i, 1)
 		}
 		edited = edited || drafts[i].Kind == chat.KindEdited

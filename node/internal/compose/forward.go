@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/filecache"
 	"tertulia/ordering"
@@ -14,6 +15,7 @@ import (
 // forward copies the current content of a message into p. The copy refers to the same file, so the file is
 // stored only once.
 func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payload) error {
+	from.Room, from.ID = earlier.Locate(from.Room, from.ID)
 	r, err := s.rooms.Find(ctx, from.Room)
 	if err != nil {
 		return err

@@ -110,6 +110,9 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 			b.Observe(people.ChoiceOf(people.ChoiceHideRead, r.ID), chosenIf(v.Room.Settings.HideRead), now)
 			b.Observe(people.ChoiceOf(people.ChoicePinned, r.ID), chosenIf(v.Room.Settings.Pinned), now)
 			b.Observe(people.ChoiceOf(people.ChoiceArchived, r.ID), chosenIf(v.Room.Settings.Archived), now)
+			if old := ds.rooms.Predecessor(r.ID); old != nil {
+				b.Observe(people.ChoiceOf(people.ChoiceFollowed, r.ID), old.ID.String(), now)
+			}
 		}
 	}
 	ds.reopenLostInvites(b)
@@ -318,6 +321,11 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 		s := r.View().Room.Settings
 		s.Archived = value == people.Chosen
 		return true, ds.node.SetRoomSettings(ctx, about, s)
+	case kind == people.ChoiceFollowed && r != nil:
+		oldID, _ := devicebook.ID(value)
+		if old := ds.rooms.Room(oldID); old != nil && old != r {
+			return true, old.SetFollowed(ctx, id, true)
+		}
 	case kind == people.ChoiceRoom && value == people.Chosen && r != nil && hasRefused(r.View()):
 		return false, ds.followAcceptance(ctx, r)
 	case kind == people.ChoiceRoom && value == people.Chosen:

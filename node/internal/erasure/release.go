@@ -54,6 +54,7 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 			continue
 		}
 		switch {
+		case r.View().IsAfterLeavingBehind(&d) && !of.Line.Empty():
 		case roomview.IsVoidDeletion(&d, &of, overruled):
 			waits = true // the entry that overrules it may be overruled in turn
 		case d.Index == 0:

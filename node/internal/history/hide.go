@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/ordering"
 )
 
@@ -11,12 +12,21 @@ var errHidden = chat.Errorf(chat.CodeNotFound, "The message was deleted on this 
 
 // Hide deletes messages for the users of this node only.
 func (h *History) Hide(ctx context.Context, ref string, ids []string) error {
+	if len(ids) > chat.MaxPage {
+		return chat.Errorf(chat.CodeInvalid, "At most %d messages can be deleted at once.", chat.MaxPage)
+	}
+	for holder, ids := range earlier.ByRoom(ref, ids) {
+		if err := h.hideIn(ctx, holder, ids); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (h *History) hideIn(ctx context.Context, ref string, ids []string) error {
 	r, err := h.rooms.FindOpen(ctx, ref)
 	if err != nil {
 		return err
-	}
-	if len(ids) > chat.MaxPage {
-		return chat.Errorf(chat.CodeInvalid, "At most %d messages can be deleted at once.", chat.MaxPage)
 	}
 	lines := make([]ordering.EntryID, len(ids))
 	for i, id := range ids {

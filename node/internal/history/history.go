@@ -16,6 +16,7 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
@@ -71,7 +72,16 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 		return chat.Page{}, chat.Errorf(chat.CodeInvalid,
 			"The page size must be between 1 and %d messages.", chat.MaxPage)
 	}
-	sq := storage.Query{Limit: cmp.Or(q.Limit, 100), At: q.At}
+	q.Limit = cmp.Or(q.Limit, 100)
+	if c := h.chainOf(r); len(c.rooms) > 1 {
+		return c.page(ctx, q)
+	}
+	return h.pageOf(ctx, r, q)
+}
+
+// pageOf returns a page of the messages that were written in r.
+func (h *History) pageOf(ctx context.Context, r *replica.Room, q chat.PageQuery) (_ chat.Page, err error) {
+	sq := storage.Query{Limit: q.Limit, At: q.At}
 	sq.Before, err = PositionBytes(q.Before)
 	if err != nil {
 		return chat.Page{}, err
@@ -194,6 +204,7 @@ const maxParents = 20
 
 // FileIn returns the room and row of a message, or an error if the message is deleted or has no file.
 func (h *History) FileIn(ctx context.Context, ref, id string) (*replica.Room, storage.Row, error) {
+	ref, id = earlier.Locate(ref, id)
 	r, err := h.rooms.Find(ctx, ref)
 	if err != nil {
 		return nil, storage.Row{}, err

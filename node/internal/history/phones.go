@@ -39,5 +39,8 @@ func (h *History) forPhones(
 	if err == nil {
 		c.Last, err = h.lastOf(ctx, r)
 	}
+	if err == nil {
+		err = h.addEarlier(ctx, r, &c, false)
+	}
 	return c, err
 }

@@ -27,7 +27,7 @@ func (h *History) addPurpose(ctx context.Context, r *replica.Room, m *chat.Messa
 	case clientid.Lapsed:
 		m.Change.Lapsed = m.Kind == chat.KindRule && m.Change.Old != ""
 	case clientid.Release, clientid.Received, clientid.Newcomer, clientid.JoinRequest, clientid.AbsentDevice,
-		clientid.Mailboxes:
+		clientid.Mailboxes, clientid.Offer:
 		// These lines only take a position in the order.
 		m.Kind, m.Change = chat.KindUnknown, chat.Change{}
 		m.Hidden = true

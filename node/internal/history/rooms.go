@@ -101,7 +101,7 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 	c.UndeliveredChange = h.hasUndeliveredChange(ctx, r, c.Last)
 	c.Mentions = h.mentions.unread(ctx, h, r, &c, h.people.Reader(ctx))
 	c.Mentioned = len(c.Mentions) > 0
-	return c, err
+	return c, cmp.Or(err, h.addEarlier(ctx, r, &c, c.State != chat.Joining))
 }
 
 // lastOf returns the newest message, for the preview in the room list. Deleted messages, name changes, device changes and

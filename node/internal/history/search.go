@@ -10,27 +10,58 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/search"
+	"tertulia/internal/earlier"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
 
-// Search returns the messages that a query asks for, the newest first.
+// Search returns the messages that a query asks for, the newest first. A room includes the rooms that it continues.
 func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error) {
-	err := q.Has.Check()
-	if err != nil {
+	if err := q.Has.Check(); err != nil {
 		return nil, err
 	}
-	s := hitFilter{history: h, query: &q, rooms: h.rooms.Readable(ctx), known: map[messageIn]*corrected{}}
-	filter := storage.Filter{Text: q.Text, Since: q.Since, Until: q.Until, Has: q.Has, Before: q.Before}
+	shown := h.rooms.Readable(ctx)
 	if q.Room != "" {
 		r, err := h.rooms.Find(ctx, q.Room)
 		if err != nil {
 			return nil, err
 		}
-		s.rooms = []*replica.Room{r}
-		filter.Room = &r.ID
+		shown = []*replica.Room{r}
+	}
+	searched := slices.Clone(shown)
+	successors := make(map[string]*replica.Room) // by the id of an earlier room
+	for _, r := range shown {
+		for _, old := range h.rooms.Predecessors(r) {
+			searched = append(searched, old)
+			successors[old.ID.String()] = r
+		}
+	}
+	if q.Room != "" && q.ReplyTo != "" {
+		var holder string
+		holder, q.ReplyTo = earlier.Locate(shown[0].ID.String(), q.ReplyTo)
+		r, err := h.rooms.Find(ctx, holder)
+		if err != nil {
+			return nil, err
+		}
+		searched = []*replica.Room{r}
+	}
+	found, err := h.searchIn(ctx, searched, q)
+	for i := range found {
+		if r := successors[found[i].RoomID]; r != nil {
+			h.ShowIn(r, &found[i])
+		}
+	}
+	return found, err
+}
+
+// searchIn is Search among the messages that were written in the given rooms.
+func (h *History) searchIn(ctx context.Context, rooms []*replica.Room, q chat.SearchQuery) (_ []chat.Message, err error) {
+	s := hitFilter{history: h, query: &q, rooms: rooms, known: map[messageIn]*corrected{}}
+	filter := storage.Filter{Text: q.Text, Since: q.Since, Until: q.Until, Has: q.Has, Before: q.Before}
+	if q.Room != "" && len(rooms) == 1 {
+		filter.Room = &rooms[0].ID
 	}
 	if q.ReplyTo != "" {
 		if q.Room == "" {

@@ -121,3 +121,6 @@ const (
 // SettingArchivedElsewhere is followed by a room id. It holds the time at which a linked device last archived or unarchived that
 // room, in Unix milliseconds.
 const SettingArchivedElsewhere = "archived-elsewhere/"
+
+// SettingFollowed is followed by a room id. It holds the ids of the successors to which the user has followed, concatenated.
+const SettingFollowed = "followed/"

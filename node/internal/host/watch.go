@@ -22,6 +22,8 @@ type Watchers struct {
 	changes map[chan chat.Changes]*subscriber
 	events  map[chan chat.Event]*subscriber
 	private func(room string) bool
+
+	successors map[string][]string // by room id, the rooms that also show its messages
 }
 
 // subscriber is the receiver of one channel of changes or events.
@@ -73,6 +75,7 @@ func watch[T any](ctx context.Context, w *Watchers, set map[chan T]*subscriber, 
 func (w *Watchers) Notify(changed chat.Changes) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	changed.Rooms = w.withSuccessors(changed.Rooms)
 	for c, s := range w.changes {
 		told := changed
 		if guest := s.guest; guest != nil {
@@ -85,6 +88,43 @@ func (w *Watchers) Notify(changed chat.Changes) {
 		}
 		s.tell(c, told)
 	}
+}
+
+// SetSuccessors makes Notify report each change of a room as a change of its successors too.
+func (w *Watchers) SetSuccessors(room ordering.RoomID, successors []ordering.RoomID) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.successors == nil {
+		w.successors = make(map[string][]string)
+	}
+	id := room.String()
+	delete(w.successors, id)
+	for _, successor := range successors {
+		w.successors[id] = append(w.successors[id], successor.String())
+	}
+}
+
+// withSuccessors returns the changed rooms together with their successors. The caller must hold w.mu.
+func (w *Watchers) withSuccessors(changed map[string]string) map[string]string {
+	if len(w.successors) == 0 {
+		return changed
+	}
+	all := maps.Clone(changed)
+	for room, from := range changed {
+		if from != "" {
+			from = chat.BeforeAll // an earlier message precedes all messages of a successor
+		}
+		visited := []string{room}
+		for i := 0; i < len(visited); i++ {
+			for _, successor := range w.successors[visited[i]] {
+				if !slices.Contains(visited, successor) {
+					visited = append(visited, successor)
+					all[successor] = chat.FirstOf(all[successor], from)
+				}
+			}
+		}
+	}
+	return all
 }
 
 // tell is like chat.Changes.Tell, but copies a waiting map only for the first merge, and then adds to that copy. A slow

@@ -35,8 +35,9 @@ type record struct {
 	Removed time.Time          // when the mailbox noticed its removal from the room, or zero
 	Limits  chat.MailboxLimits // zero fields mean the mailbox's defaults
 
-	Founded time.Time           `json:",omitzero"` // the date in the room's genesis entry
-	Secret  replica.GroupSecret `json:",omitzero"`
+	Founded   time.Time           `json:",omitzero"` // the date in the room's genesis entry
+	Secret    replica.GroupSecret `json:",omitzero"`
+	Continues ordering.RoomID     `json:",omitzero"` // the room under whose link this one is stored; see [KeepSuccessor]
 
 	// EntriesWhenNamed is how many entries the room had when the mailbox first saw a decision that names it. A copy with
 	// fewer entries is being fetched again.

@@ -93,6 +93,7 @@ const (
 	ChoiceRefused  = "refused"  // until when a person's requests are ignored, in Unix milliseconds
 	ChoiceAccepted = "accepted" // has the value [Chosen] once the person has accepted a room's request
 	ChoiceMailbox  = "mailbox"  // a mailbox's mode of use and its link
+	ChoiceFollowed = "followed" // the id of the room from which the person has followed to this one
 	// ChoiceLateRefusal has the value [Chosen] if the person refused a room's request after accepting it on another device.
 	ChoiceLateRefusal = "laterefusal"
 

@@ -53,7 +53,9 @@ func (b *addressBook) roomsToShare(now time.Time) map[ordering.RoomID]bool {
 		if r == nil {
 			continue
 		}
-		if v := r.View(); v.Inside() && v.SharesPhones() && rm.hasCodeElsewhere(v, now) {
+		v := r.View()
+		takesPart := v.Inside() && !v.IsContinued()
+		if takesPart && v.SharesPhones() && rm.hasCodeElsewhere(v, now) {
 			rooms[id] = true
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"crypto/ed25519"
 	"encoding/json"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -91,7 +92,11 @@ func (vs *visits) Door(secret string, local bool) (chat.Door, error) {
 func (vs *visits) doorOf(a *address) chat.Door {
 	if r := vs.rooms.Room(a.Room); r != nil {
 		v := r.View()
-		return chat.Door{Room: v.Meta.Name, RoomID: v.Room.ID, Host: v.TitleOf(vs.host.Device), Projector: a.Projector}
+		door := chat.Door{Room: v.Meta.Name, RoomID: v.Room.ID, Host: v.TitleOf(vs.host.Device), Projector: a.Projector}
+		for _, old := range vs.rooms.Predecessors(r) {
+			door.Continues = strings.TrimSpace(door.Continues + " " + old.ID.String())
+		}
+		return door
 	}
 	name := cmp.Or(vs.people.Chosen(), vs.people.Only())
 	return chat.Door{Host: cmp.Or(name, vs.host.NodeID), Mine: a.Mine, Local: a.Local, Name: name}

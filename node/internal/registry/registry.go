@@ -87,24 +87,31 @@ func (g *Registry) Room(id ordering.RoomID) *replica.Room {
 	return nil
 }
 
-// Find returns the readable room whose name, id or unique id prefix is ref.
+// Find returns the readable room whose name, id or unique id prefix is ref. An id also finds a room that a readable one continues.
 func (g *Registry) Find(ctx context.Context, ref string) (*replica.Room, error) {
 	r, err := FindAmong(g.Readable(ctx), ref)
-	if err != nil {
-		return nil, cmp.Or(g.mergedError(ctx, ref), err)
+	if err == nil {
+		return r, nil
 	}
-	return r, nil
+	if r := g.findPredecessor(ctx, ref); r != nil {
+		return r, nil
+	}
+	return nil, cmp.Or(g.mergedError(ctx, ref), err)
+}
+
+func hasIDPrefix(r *replica.Room, ref string) bool {
+	return strings.HasPrefix(r.ID.String(), strings.ToLower(ref))
 }
 
 // FindAmong is like [Registry.Find] but searches only the given rooms.
 func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
-	hasIDPrefix := func(r *replica.Room) bool { return strings.HasPrefix(r.ID.String(), strings.ToLower(ref)) }
+	isPrefixed := func(r *replica.Room) bool { return hasIDPrefix(r, ref) }
 	var named, prefixed []*replica.Room
 	for _, r := range rooms {
 		if v := r.View(); v.Meta.Name == ref && !(v.Private() && chat.LooksLikeID(ref)) {
 			named = append(named, r)
 		}
-		if len(ref) >= shortestPrefix && hasIDPrefix(r) {
+		if len(ref) >= shortestPrefix && isPrefixed(r) {
 			prefixed = append(prefixed, r)
 		}
 	}
@@ -117,7 +124,7 @@ func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
 		return found[0], nil
 	case 0:
 		err := chat.Errorf(chat.CodeNotFound, "There is no room %q on this node.", ref)
-		if ref != "" && slices.ContainsFunc(rooms, hasIDPrefix) {
+		if ref != "" && slices.ContainsFunc(rooms, isPrefixed) {
 			return nil, err.WithHint("Specify the room by at least the first 6 characters of its id.")
 		}
 		return nil, err.WithHint("`tertulia rooms` lists this node's rooms. To join another room, you need an invite.")

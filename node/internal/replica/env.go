@@ -49,6 +49,8 @@ type siblings interface {
 	KeepAlone(put map[string][]byte)
 	// RenewOthers switches every room except but to the data directory's instance id.
 	RenewOthers(but *Room)
+	// IsOffered reports whether a member of another room has offered a room as its successor.
+	IsOffered(ordering.RoomID) bool
 	// RoomCount returns the number of the node's rooms.
 	RoomCount() int
 	// NameOf returns a device's node id.

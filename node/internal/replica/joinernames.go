@@ -90,6 +90,11 @@ func (r *Room) reportName(c Joiner) {
 	if c.person == "" || !waited || !r.Host.Connections.Silent(c.Device) {
 		return
 	}
-	p := ordering.Payload{Name: r.Host.NodeID, Text: hex.EncodeToString(c.Device[:]) + c.person}
-	r.outbox.Enqueue(r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Newcomer.ID(uuid.NewString()[:8]), p))
+	r.outbox.Enqueue(r.JoinerNameEntry(c.Device, c.person))
+}
+
+// JoinerNameEntry returns the line that names the owner of a device which this device admits.
+func (r *Room) JoinerNameEntry(d ordering.DeviceKey, name string) *PendingEntry {
+	p := ordering.Payload{Name: r.Host.NodeID, Text: hex.EncodeToString(d[:]) + name}
+	return r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Newcomer.ID(uuid.NewString()[:8]), p)
 }

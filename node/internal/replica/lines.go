@@ -48,6 +48,8 @@ type lines struct {
 	letters              letterInbox
 	renames              renames
 	description, picture profileField
+	offers               []roomview.Offer
+	followed             []ordering.RoomID
 	changedFrom          string // earliest position changed since readers were last notified
 	Wanted               map[ordering.KeyID]*KeyRetry
 	AskAt                time.Time // earliest time for the next key request
@@ -99,7 +101,7 @@ func (ls *lines) load(ctx context.Context) error {
 	if err := ls.loadMerges(ctx); err != nil {
 		return err
 	}
-	if err := ls.loadProfile(ctx); err != nil {
+	if err := errors.Join(ls.loadProfile(ctx), ls.loadOffers(ctx), ls.loadFollowed(ctx)); err != nil {
 		return err
 	}
 	known, err := ls.Host.Store.Authors(ctx, ls.ID)
@@ -153,6 +155,11 @@ func (ls *lines) store(ctx context.Context, w *storage.Write) error {
 	if changesProfile(w) {
 		if err := ls.loadProfile(ctx); err != nil {
 			ls.Log.Warn("could not read the room's profile", "err", err)
+		}
+	}
+	if changesOffers(w) {
+		if err := ls.loadOffers(ctx); err != nil {
+			ls.Log.Warn("could not read the offers to continue the room", "err", err)
 		}
 	}
 	ls.notePortraits(w)
@@ -276,9 +283,12 @@ func (ls *lines) appointsOwnDevice(e *ordering.Entry) bool {
 }
 
 // quiet reports whether e should not count as unread: it is not a message, predates this node's joining, or
-// was written by the node's own person or by a blocked person.
+// was written by the node's own person, by a blocked person or on a device that was left behind.
 func (ls *lines) quiet(e *ordering.Entry) bool {
 	if e.Kind.Known() && !e.Kind.Said() || ls.isHistory(e) {
+		return true
+	}
+	if len(ls.followed) > 0 && ls.View() != nil && ls.View().HasLeftBehind(e.Origin.Device) {
 		return true
 	}
 	own, _ := ls.ownProfile() // a linked device can write before this one knows that a request is accepted
@@ -303,11 +313,14 @@ func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []stora
 
 // isHistory reports whether e already existed when this node was admitted to a group. It is false in a direct
 // conversation, where earlier messages are addressed to the local person. It is also false if the person was in the
-// group when e was written, on a linked device or by an admission that the members did not accept.
+// group when e was written: on a linked device, by an admission that the members did not accept, or in its predecessor.
 func (ls *lines) isHistory(e *ordering.Entry) bool {
 	isGroup := ls.state.pair == ordering.Pair{}
 	predatesAdmission := e.Seq <= ls.state.meta.Target[e.Origin] && !ls.restored
-	return isGroup && predatesAdmission && !ls.People.Linked.WasIn(ls.ID, e.WallMS) && !ls.wasAlreadyIn(e)
+	if !isGroup || !predatesAdmission {
+		return false
+	}
+	return !ls.People.Linked.WasIn(ls.ID, e.WallMS) && !ls.wasAlreadyIn(e) && !ls.Siblings.IsOffered(ls.ID)
 }
 
 // wasAlreadyIn reports whether this device has taken part in the room without a break since before e was written.

@@ -334,6 +334,8 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Timers = timers
 	v.AskLapsed = g.RuleLapsed(ordering.Ask)
 	v.Profile = vs.lines.profile()
+	v.Offers, v.Followed = vs.lines.offers, vs.lines.followed
+	v.LeftBehind = v.FindLeftBehind()
 	v.Overruled = slices.Concat(g.Overruled(), g.LostAppointments(), vs.lines.description.void, vs.lines.picture.void)
 	vs.presence.Schedule(vs.Host.Now()) // send the known receipts to new members
 }
@@ -374,6 +376,9 @@ func copyMembers(v, old *roomview.View) {
 	v.Timers = old.Timers
 	v.AskLapsed = old.AskLapsed
 	v.Profile = old.Profile
+	v.Offers = old.Offers
+	v.Followed = old.Followed
+	v.LeftBehind = old.LeftBehind
 }
 
 // fillReceipts fills in delivery status and read receipts, recomputing them only if they changed.
@@ -434,6 +439,10 @@ func (vs *views) fillSummary(v *roomview.View) {
 		Timer:       v.Timer,
 		Description: v.Profile.Description,
 		Forked:      v.TitlesOf(forkedMembers),
+		Offers:      v.OpenOffers(),
+	}
+	if v.IsContinued() {
+		v.Room.Successor = v.Followed[len(v.Followed)-1].String()
 	}
 	if v.Self {
 		v.Room.Online++

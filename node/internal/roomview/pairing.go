@@ -79,7 +79,7 @@ func (v *View) Bars(d ordering.DeviceKey) bool {
 		return false
 	}
 	_, needsInvite := v.Uninvited[d]
-	return needsInvite || v.RefusesToAdmit(d)
+	return needsInvite || v.RefusesToAdmit(d) || v.HasLeftBehind(d)
 }
 
 // RefusesToAdmit reports whether d is denied access, even with an invite. That is so if the other person of this private room

@@ -28,7 +28,7 @@ func (v *View) RequireAdmin(act string) error {
 	case len(admins) == 0:
 		return chat.Errorf(chat.CodeForbidden,
 			"Only an administrator can %s, and %s no longer has an administrator.", act, v.Meta.Name).
-			WithHint("Create a new room.")
+			WithHint("Any member can continue the room as its new administrator: tertulia rooms continue ROOM")
 	}
 	return chat.Errorf(chat.CodeForbidden, "Only an administrator of %s can %s.", v.Meta.Name, act).
 		WithHint("Ask %s.", strings.Join(admins, " or "))
@@ -95,7 +95,8 @@ func (v *View) OverrulesPin(c *storage.Row) bool {
 
 // Overrules reports whether the change c of the message of does not count, because its author lacked the right to it.
 func (v *View) Overrules(c, of *storage.Row) bool {
-	return v.OverrulesPin(c) || IsVoidDeletion(c, of, v.Overruled)
+	isErased := c.Kind != ordering.LineEdited && of.Line.Empty()
+	return v.OverrulesPin(c) || IsVoidDeletion(c, of, v.Overruled) || v.IsAfterLeavingBehind(c) && !isErased
 }
 
 // IsVoidDeletion reports whether c is an administrator's deletion among the overruled decisions. A deletion that has
@@ -116,10 +117,12 @@ func (v *View) RequireCreator(act string) error {
 			WithHint("Do this on your other computer.")
 	case v.Founder != v.Origin.Device && v.Members[made].Former:
 		return chat.Errorf(chat.CodeForbidden, "Only the member who created %s can %s.", v.Meta.Name, act).
-			WithHint("The creator, %s, is no longer a member. Invite them back first.", v.TitleOf(v.Founder))
+			WithHint("The creator, %s, is no longer a member. Invite them back first, or go on without them: "+
+				"tertulia rooms continue ROOM", v.TitleOf(v.Founder))
 	case v.Members[made].Device != v.Origin.Device:
 		return chat.Errorf(chat.CodeForbidden, "Only the member who created %s can %s.", v.Meta.Name, act).
-			WithHint("The creator is %s.", v.TitleOf(v.Members[made].Device))
+			WithHint("The creator is %s. If that computer is lost, go on without it: "+
+				"tertulia rooms continue ROOM --without MEMBER", v.TitleOf(v.Members[made].Device))
 	}
 	return nil
 }

@@ -107,7 +107,7 @@ func (v *View) SamePeerConfig(old *View) bool {
 	samePeers := slices.Equal(v.Members, old.Members) &&
 		reflect.DeepEqual(v.Mailboxes, old.Mailboxes) &&
 		maps.Equal(v.Guests, old.Guests)
-	sameBars := maps.Equal(v.Missed, old.Missed) && maps.Equal(v.Uninvited, old.Uninvited)
+	sameBars := maps.Equal(v.Missed, old.Missed) && maps.Equal(v.Uninvited, old.Uninvited) && maps.Equal(v.LeftBehind, old.LeftBehind)
 	return samePeers && sameBars && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
 }
 

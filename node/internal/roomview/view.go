@@ -116,6 +116,13 @@ type View struct {
 	// Renames lists the changes of the room's name that compete, in no particular order.
 	Renames []ordering.EntryID
 
+	// Offers has each device's newest offer to continue the room, oldest first.
+	Offers []Offer
+	// Followed has the successors to which the user has followed. It has several only after rival offers.
+	Followed []ordering.RoomID
+	// LeftBehind has the devices that those successors leave behind. The value is the Offer.Arrival of the offer.
+	LeftBehind map[ordering.DeviceKey]uint64
+
 	// SaidGone has the members that say that they have left or were removed, while the graph lacks that entry. They
 	// receive nothing, and are not shown as online.
 	SaidGone []ordering.DeviceKey
@@ -494,10 +501,12 @@ func (v *View) IsLeft() bool { return v.Meta.State == StateLeft || v.Leaving }
 
 // ShownTo reports whether the room is visible to the caller in ctx.
 func (v *View) ShownTo(ctx context.Context) bool {
-	if g := host.PhoneOf(ctx); g != nil && g.Room != v.Room.ID {
+	phone := host.PhoneOf(ctx)
+	if phone != nil && phone.Room != v.Room.ID {
 		return false
 	}
-	if v.Kept || v.IsLeft() {
+	isReplaced := v.IsContinued() && phone == nil // phones move only once this device has joined the successor
+	if v.Kept || v.IsLeft() || isReplaced {
 		return false
 	}
 	return !v.HiddenFromGuests() || host.IsOwner(ctx)

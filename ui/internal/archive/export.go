@@ -16,6 +16,7 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/folder"
 	"tertulia/internal/convert/transcript"
+	"tertulia/internal/earlier"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -114,6 +115,8 @@ type export struct {
 
 	tentative      int // messages that are not final
 	saved, missing int // numbers of attachments
+
+	earlierFiles folder.List // the attachments in a transcript that belong to the rooms which the room continues
 }
 
 // run writes the history to a new file, and the attachments to a folder next to it.
@@ -134,10 +137,32 @@ func (x *export) run(ctx context.Context, node Node) error {
 	if err = errors.Join(err, f.Close()); err == nil {
 		x.saved, x.missing, err = folder.Save(ctx, node, x.room.ID, true, folder.Beside(x.path))
 	}
+	if err == nil {
+		err = x.addEarlierParts(ctx, node)
+	}
 	if err != nil {
 		os.Remove(x.path) // so that the person can try again under this name
 	}
 	return err
+}
+
+// addEarlierParts saves what the file lacks of the rooms that the room continues. A transcript lacks only their attachments.
+// Signatures hold only within one room, so a signed export needs another file for each.
+func (x *export) addEarlierParts(ctx context.Context, node Node) error {
+	saved, missing, err := x.earlierFiles.Save(ctx, node, folder.Beside(x.path))
+	x.saved += saved
+	x.missing += missing
+	if err != nil || x.format.ForPeople() {
+		return err
+	}
+	for i, id := range x.room.Continues {
+		part := export{lang: x.lang, room: chat.Room{ID: id}, format: x.format, path: earlier.FileName(x.path, i+1)}
+		if err := part.run(ctx, node); err != nil {
+			return err
+		}
+		x.missing += part.missing
+	}
+	return nil
 }
 
 func (x *export) transcribe(ctx context.Context, node Node, out io.Writer) error {
@@ -146,6 +171,17 @@ func (x *export) transcribe(ctx context.Context, node Node, out io.Writer) error
 		return err
 	}
 	w.Folder = filepath.Base(folder.Beside(x.path))
+	for i, id := range slices.Backward(x.room.Continues) {
+		err := transcript.Read(ctx, node, id, func(m chat.Message) error {
+			m.RoomID = id // a placeholder has none
+			earlier.Show(&m, x.room.ID, i+1)
+			x.earlierFiles.Add(&m)
+			return w.Add(m)
+		})
+		if err != nil {
+			return err
+		}
+	}
 	if err := transcript.Read(ctx, node, x.room.ID, w.Add); err != nil {
 		return err
 	}
@@ -173,6 +209,9 @@ func (x *export) summary() string {
 	case transcript.Text:
 		words = x.lang.Tr(phrase.ExportText)
 	case transcript.JSON, transcript.JSONLines, transcript.History:
+	}
+	if len(x.room.Continues) > 0 && !x.format.ForPeople() {
+		words += " " + x.lang.Tr(phrase.ExportParts)
 	}
 	if x.tentative > 0 {
 		words += " " + x.lang.Tr(phrase.ExportNotFinal, locale.Args{"Count": x.lang.Number(uint64(x.tentative))})

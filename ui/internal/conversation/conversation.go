@@ -369,7 +369,7 @@ func (c *View) askLink(link string) {
 // MayAnswer reports whether the user can reply to m.
 func (c *View) MayAnswer(m *chat.Message) bool {
 	room, _ := c.shown.OpenedRoom()
-	return rowview.CanRead(m) && roomtext.MayWrite(&room)
+	return rowview.MayAnswer(m) && roomtext.MayWrite(&room)
 }
 
 // AskDay opens a calendar at the month of day (YYYY-MM-DD), and scrolls to the first message on or after the

@@ -214,7 +214,7 @@ func (c *View) forgetDeleted() {
 // ChangeItems returns the menu items that edit and pin m, where allowed.
 func (c *View) ChangeItems(m *chat.Message) []*fyne.MenuItem {
 	room, _ := c.shown.OpenedRoom()
-	if !rowview.CanRead(m) || !roomtext.MayWrite(&room) {
+	if !rowview.MayAnswer(m) || !roomtext.MayWrite(&room) {
 		return nil
 	}
 	var items []*fyne.MenuItem

@@ -62,6 +62,29 @@ func (f *Folders) Restore(all []Folder) {
 	f.draw()
 }
 
+// setRooms sets the rooms whose unread counts the tabs show. A successor takes the place of the rooms that it continues.
+func (f *Folders) setRooms(rooms []chat.Room) {
+	f.rooms = rooms
+	for i := range rooms {
+		for _, earlier := range rooms[i].Continues {
+			f.replace(earlier, rooms[i].ID)
+		}
+	}
+}
+
+func (f *Folders) replace(room, successor string) {
+	for i := range f.all {
+		at := slices.Index(f.all[i].Rooms, room)
+		if at < 0 {
+			continue
+		}
+		f.all = slices.Clone(f.all) // the saved state shares the old folders
+		f.all[i].Rooms = slices.Clone(f.all[i].Rooms)
+		f.all[i].Rooms[at] = successor
+		f.OnChange(f.all)
+	}
+}
+
 // Select lists only the rooms of the folder with a name, or all rooms if name is "".
 func (f *Folders) Select(name string) {
 	f.selected = name

@@ -249,7 +249,7 @@ func (l *List) draw(marked string) {
 		kit.SetParagraph(l.none, kit.Tr(why))
 	}
 	kit.SetVisible(l.empty, isEmpty)
-	l.Folders.rooms = l.all
+	l.Folders.setRooms(l.all)
 	l.Folders.draw()
 	l.List.Refresh()
 	if i := l.index(marked); i >= 0 {

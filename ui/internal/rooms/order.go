@@ -28,6 +28,10 @@ func (d *Dialogs) orderSection(s *kit.Sheet, room chat.Room, creator bool) fyne.
 		names, _ := kit.Lang().AwaitedNames(&room.Waiting)
 		rows.Add(d.recoverRow(s, room, names, rules && creator))
 	}
+	if a := d.Actions().Continue(&room); a.Offered() {
+		a.Below = kit.Tr(phrase.ContinueWhy)
+		rows.Add(d.Row(s, a))
+	}
 	return rows
 }
 

@@ -47,6 +47,8 @@ const (
 	SendServiceName = "tertulia.v1.SendService"
 	// TimerServiceName is the fully-qualified name of the TimerService service.
 	TimerServiceName = "tertulia.v1.TimerService"
+	// ExtendedServiceName is the fully-qualified name of the ExtendedService service.
+	ExtendedServiceName = "tertulia.v1.ExtendedService"
 	// InternetServiceName is the fully-qualified name of the InternetService service.
 	InternetServiceName = "tertulia.v1.InternetService"
 	// RoomProfileServiceName is the fully-qualified name of the RoomProfileService service.
@@ -244,6 +246,12 @@ const (
 	// TimerServiceIgnoringTimerProcedure is the fully-qualified name of the TimerService's
 	// IgnoringTimer RPC.
 	TimerServiceIgnoringTimerProcedure = "/tertulia.v1.TimerService/IgnoringTimer"
+	// ExtendedServiceContinueRoomProcedure is the fully-qualified name of the ExtendedService's
+	// ContinueRoom RPC.
+	ExtendedServiceContinueRoomProcedure = "/tertulia.v1.ExtendedService/ContinueRoom"
+	// ExtendedServiceFollowRoomProcedure is the fully-qualified name of the ExtendedService's
+	// FollowRoom RPC.
+	ExtendedServiceFollowRoomProcedure = "/tertulia.v1.ExtendedService/FollowRoom"
 	// InternetServiceSetInternetProcedure is the fully-qualified name of the InternetService's
 	// SetInternet RPC.
 	InternetServiceSetInternetProcedure = "/tertulia.v1.InternetService/SetInternet"
@@ -2818,6 +2826,106 @@ func (UnimplementedTimerServiceHandler) SetTimer(context.Context, *connect.Reque
 
 func (UnimplementedTimerServiceHandler) IgnoringTimer(context.Context, *connect.Request[v1.IgnoringTimerRequest]) (*connect.Response[v1.IgnoringTimerResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.TimerService.IgnoringTimer is not implemented"))
+}
+
+// ExtendedServiceClient is a client for the tertulia.v1.ExtendedService service.
+type ExtendedServiceClient interface {
+	// ContinueRoom creates a successor of a group, offers it to the members, and follows it. Any member may call it.
+	ContinueRoom(context.Context, *connect.Request[v1.ContinueRoomRequest]) (*connect.Response[v1.ContinueRoomResponse], error)
+	// FollowRoom agrees to one of RoomInfo.offers. The node joins the successor when it meets somebody who is in it.
+	FollowRoom(context.Context, *connect.Request[v1.FollowRoomRequest]) (*connect.Response[v1.FollowRoomResponse], error)
+}
+
+// NewExtendedServiceClient constructs a client for the tertulia.v1.ExtendedService service. By
+// default, it uses the Connect protocol with the binary Protobuf Codec, asks for gzipped responses,
+// and sends uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the
+// connect.WithGRPC() or connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewExtendedServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) ExtendedServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	extendedServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("ExtendedService").Methods()
+	return &extendedServiceClient{
+		continueRoom: connect.NewClient[v1.ContinueRoomRequest, v1.ContinueRoomResponse](
+			httpClient,
+			baseURL+ExtendedServiceContinueRoomProcedure,
+			connect.WithSchema(extendedServiceMethods.ByName("ContinueRoom")),
+			connect.WithClientOptions(opts...),
+		),
+		followRoom: connect.NewClient[v1.FollowRoomRequest, v1.FollowRoomResponse](
+			httpClient,
+			baseURL+ExtendedServiceFollowRoomProcedure,
+			connect.WithSchema(extendedServiceMethods.ByName("FollowRoom")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// extendedServiceClient implements ExtendedServiceClient.
+type extendedServiceClient struct {
+	continueRoom *connect.Client[v1.ContinueRoomRequest, v1.ContinueRoomResponse]
+	followRoom   *connect.Client[v1.FollowRoomRequest, v1.FollowRoomResponse]
+}
+
+// ContinueRoom calls tertulia.v1.ExtendedService.ContinueRoom.
+func (c *extendedServiceClient) ContinueRoom(ctx context.Context, req *connect.Request[v1.ContinueRoomRequest]) (*connect.Response[v1.ContinueRoomResponse], error) {
+	return c.continueRoom.CallUnary(ctx, req)
+}
+
+// FollowRoom calls tertulia.v1.ExtendedService.FollowRoom.
+func (c *extendedServiceClient) FollowRoom(ctx context.Context, req *connect.Request[v1.FollowRoomRequest]) (*connect.Response[v1.FollowRoomResponse], error) {
+	return c.followRoom.CallUnary(ctx, req)
+}
+
+// ExtendedServiceHandler is an implementation of the tertulia.v1.ExtendedService service.
+type ExtendedServiceHandler interface {
+	// ContinueRoom creates a successor of a group, offers it to the members, and follows it. Any member may call it.
+	ContinueRoom(context.Context, *connect.Request[v1.ContinueRoomRequest]) (*connect.Response[v1.ContinueRoomResponse], error)
+	// FollowRoom agrees to one of RoomInfo.offers. The node joins the successor when it meets somebody who is in it.
+	FollowRoom(context.Context, *connect.Request[v1.FollowRoomRequest]) (*connect.Response[v1.FollowRoomResponse], error)
+}
+
+// NewExtendedServiceHandler builds an HTTP handler from the service implementation. It returns the
+// path on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewExtendedServiceHandler(svc ExtendedServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	extendedServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("ExtendedService").Methods()
+	extendedServiceContinueRoomHandler := connect.NewUnaryHandler(
+		ExtendedServiceContinueRoomProcedure,
+		svc.ContinueRoom,
+		connect.WithSchema(extendedServiceMethods.ByName("ContinueRoom")),
+		connect.WithHandlerOptions(opts...),
+	)
+	extendedServiceFollowRoomHandler := connect.NewUnaryHandler(
+		ExtendedServiceFollowRoomProcedure,
+		svc.FollowRoom,
+		connect.WithSchema(extendedServiceMethods.ByName("FollowRoom")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.ExtendedService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case ExtendedServiceContinueRoomProcedure:
+			extendedServiceContinueRoomHandler.ServeHTTP(w, r)
+		case ExtendedServiceFollowRoomProcedure:
+			extendedServiceFollowRoomHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedExtendedServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedExtendedServiceHandler struct{}
+
+func (UnimplementedExtendedServiceHandler) ContinueRoom(context.Context, *connect.Request[v1.ContinueRoomRequest]) (*connect.Response[v1.ContinueRoomResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.ContinueRoom is not implemented"))
+}
+
+func (UnimplementedExtendedServiceHandler) FollowRoom(context.Context, *connect.Request[v1.FollowRoomRequest]) (*connect.Response[v1.FollowRoomResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.FollowRoom is not implemented"))
 }
 
 // InternetServiceClient is a client for the tertulia.v1.InternetService service.

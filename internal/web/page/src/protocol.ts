@@ -244,6 +244,8 @@ export interface Door {
   /** The room's name and id. Omitted with `mine`, which gives the node's owner access to all rooms. */
   room?: string;
   roomId?: string;
+  /** The ids of the rooms that this room continues, newest first. A browser that has a person in one of them keeps that person. */
+  continues?: string[];
   /** The name of the person whose computer runs the node. */
   host?: string;
   mine?: boolean;

@@ -18,6 +18,7 @@ import { noteRemovals } from "./removals";
 import { hasRestored } from "./revisions";
 import { common, saved, savedInTab } from "./saved";
 import { reason, standalone, state, toast, touch, update } from "./state";
+import { inheritPerson } from "./successor";
 import { applyView, expectOtherServer, setHead } from "./view";
 
 /** After this long without data, the page fails over if it has another server, and a projector hides its QR code. */
@@ -387,6 +388,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
 function useDoor(door: Door) {
   if (!door.page) Object.assign(own, { mailbox: true, room: door.roomId }); // only a forwarded greeting has no page
   choosePerson(secret, door.projector ? "projector" : (door.roomId ?? own.key));
+  if (!door.projector) inheritPerson(door);
   loadOutbox();
   addWords(door.words);
   update({ door });
@@ -396,6 +398,7 @@ function useDoor(door: Door) {
 async function knock(channel: Channel, door: Door) {
   if (channel.server === own) {
     common.set(`door/${secret}`, door);
+    if (door.continues?.includes(state.door?.roomId ?? "")) return startOver();
     useDoor(door);
     if (movedTo(door.page)) return stop();
     if (!door.page) void followMailbox();
@@ -421,6 +424,12 @@ async function knock(channel: Channel, door: Door) {
   const watching = channel.server.key !== last.key && atEnd() && Date.now() - watchedUntil < watchingMs;
   const seen = saved.get<string>(`seen/${room}`);
   channel.send({ ...person, room, at: state.at, seen, watching, claim: !!claimed, askSimilar, internet: wantsInternet });
+}
+
+/** Loads the page again, because all of its state belongs to a room that has been continued in another one. */
+function startOver() {
+  stop();
+  location.reload();
 }
 
 /** Navigates to the mailbox's version of the page, if the mailbox has been upgraded. */

@@ -1,0 +1,45 @@
+package chat
+
+import (
+	"slices"
+	"strings"
+)
+
+// A group that has reached a dead end, such as the loss of its creator's computer, can continue in a new room, its successor.
+// One member offers that, and each other member decides whether to follow.
+
+// ContinueOptions describes the successor that a member offers.
+type ContinueOptions struct {
+	Room    string
+	Without []string // the members to leave behind, as for MembersCalled
+	// Notice is the text of the message that announces the offer. The node appends a link for members whose version cannot
+	// follow. "" selects an English text.
+	Notice string
+}
+
+// Offer is a member's offer to continue a room in a successor.
+type Offer struct {
+	Successor string   // the ID of the new room
+	By        string   // the Member.Title of the member who offers it, and who is the successor's creator
+	LeftOut   []string // the computers of the members who are not in the successor
+	Included  bool     // this node may follow
+}
+
+func (o *Offer) equal(other *Offer) bool {
+	isSameOffer := o.Successor == other.Successor && o.By == other.By
+	return isSameOffer && o.Included == other.Included && slices.Equal(o.LeftOut, other.LeftOut)
+}
+
+func sameOffers(a, b []Offer) bool {
+	return slices.EqualFunc(a, b, func(x, y Offer) bool { return x.equal(&y) })
+}
+
+// ComputerName returns a member's title together with its node id. A person who has lost a computer is often a member
+// twice, under one name.
+func ComputerName(title, nodeID string) string {
+	suffix := " (" + nodeID + ")"
+	if title == nodeID || strings.HasSuffix(title, suffix) {
+		return title
+	}
+	return title + suffix
+}

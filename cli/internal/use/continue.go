@@ -1,0 +1,151 @@
+package use
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+	"tertulia/internal/locale/words"
+)
+
+func roomContinueCommand(env command.Env) *cobra.Command {
+	var without []string
+	var sure bool
+	cmd := &cobra.Command{
+		Use:   "continue NAME",
+		Short: "Offer to continue a group in a new room, without a lost computer",
+		Long: `Creates a new room with the same name, settings, administrators, mailboxes and voter roll,
+and offers it to the members. Use it if a computer that the group depends on is lost or
+stolen. Any member can do this, and becomes the creator of the new room.
+
+The earlier messages stay readable above the new ones, and the room's name then means the
+new room. Each member decides whether to follow, with: tertulia rooms follow NAME`,
+		Example: "  tertulia rooms continue family --without old-laptop --yes",
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringArrayVar(&without, "without", nil,
+		"leave this `MEMBER` behind: a person's name for all their computers, or the node id of one; can be repeated")
+	cmd.Flags().BoolVar(&sure, "yes", false, "make the offer; without this flag, the command only shows who would be left behind")
+	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, room string, _ []string) error {
+		if !sure {
+			return previewContinuing(ctx, c, room, without)
+		}
+		successor, err := c.ContinueRoom(ctx, chat.ContinueOptions{Room: room, Without: without})
+		if err != nil {
+			return err
+		}
+		env.Tell("The room continues. The other members see your offer when they next meet a member who has it.",
+			"They agree in the window, or with: tertulia rooms follow NAME")
+		tellCodesStay(ctx, env, c, room, successor.ID)
+		return printRooms(env, flags.json, successor)
+	})
+	return cmd
+}
+
+// previewContinuing returns the error that says what the command would do with --yes.
+func previewContinuing(ctx context.Context, c *client.Client, room string, without []string) error {
+	members, err := c.Members(ctx, room)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, name := range without {
+		called := chat.MembersCalled(members, name)
+		if len(called) == 0 {
+			return chat.Errorf(chat.CodeNotFound, "The room has no member %q.", name).
+				WithHint("`tertulia members` lists the members.")
+		}
+		for _, m := range called {
+			names = append(names, fmt.Sprintf("%s (node %s)", m.Title, m.Name))
+		}
+	}
+	who := "with all members"
+	if len(names) > 0 {
+		who = "without " + words.List(names)
+	}
+	return chat.Errorf(chat.CodeInvalid, "This would offer to continue the room in a new one, %s.", who).
+		WithHint("To make the offer, add --yes.")
+}
+
+// tellCodesStay warns that the codes for phones of a room also open its successor.
+func tellCodesStay(ctx context.Context, env command.Env, c *client.Client, room, successor string) {
+	codes, _ := c.PhoneAddresses(ctx) // the command has succeeded even without the list
+	if slices.ContainsFunc(codes, func(a chat.PhoneAddress) bool { return a.RoomID == room || a.RoomID == successor }) {
+		env.Tell("The room's codes for phones stay valid.",
+			"Revoke them if a computer that is left behind could know one; see: tertulia phones list")
+	}
+}
+
+func roomFollowCommand(env command.Env) *cobra.Command {
+	var from string
+	var sure bool
+	var wait time.Duration
+	cmd := &cobra.Command{
+		Use:   "follow NAME",
+		Short: "Agree to a member's offer to continue a group in a new room",
+		Long: `Follows a member who has offered to continue the group in a new room; see
+tertulia rooms continue --help. Follow only if you agree with who is left out. The node
+joins the new room as soon as it meets somebody who has followed, or the room's mailbox.`,
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&from, "from", "",
+		"if there are several offers, follow the one of this `MEMBER`, or of the room whose id begins so")
+	cmd.Flags().BoolVar(&sure, "yes", false, "follow; without this flag, the command only shows the offer")
+	command.DurationFlag(cmd, &wait, "wait", defaultWait,
+		"`TIME` to wait for the result; after that, joining continues in the background")
+	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, id string, _ []string) error {
+		room, err := c.Room(ctx, id)
+		if err != nil {
+			return err
+		}
+		offer, err := chooseOffer(&room, from)
+		if err != nil {
+			return err
+		}
+		if !sure && offer.Included {
+			return chat.Errorf(chat.CodeInvalid, "%s", words.Offer(offer)).WithHint("To follow, add --yes.")
+		}
+		successor, err := c.FollowRoom(ctx, id, offer.Successor)
+		if err == nil && wait > 0 {
+			successor, err = terminal.AwaitRoom(ctx, c, successor.ID, wait, func(chat.Room) {})
+		}
+		if err != nil {
+			return err
+		}
+		tellCodesStay(ctx, env, c, id, successor.ID)
+		return printRooms(env, flags.json, successor)
+	})
+	return cmd
+}
+
+// chooseOffer returns the only offer of a room that from selects. An empty from selects all.
+func chooseOffer(room *chat.Room, from string) (*chat.Offer, error) {
+	var chosen []*chat.Offer
+	var all []string
+	for i := range room.Offers {
+		o := &room.Offers[i]
+		all = append(all, fmt.Sprintf("%.12s: %s", o.Successor, words.Offer(o)))
+		if o.By == from || strings.HasPrefix(o.Successor, from) {
+			chosen = append(chosen, o)
+		}
+	}
+	switch {
+	case len(chosen) == 1:
+		return chosen[0], nil
+	case len(all) == 0 && len(room.Continues) > 0:
+		return nil, chat.Errorf(chat.CodeNotFound, "This node has already followed, and %s has no other offer.", room.Name)
+	case len(all) == 0:
+		return nil, chat.Errorf(chat.CodeNotFound, "No offer to continue %s has arrived.", room.Name).
+			WithHint("An offer arrives like a message, when this node meets a member who has it.")
+	}
+	return nil, chat.Errorf(chat.CodeAmbiguous, "The offers are: %s", strings.Join(all, " ")).
+		WithHint("Choose one by its member or its id: --from MEMBER")
+}

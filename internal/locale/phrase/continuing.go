@@ -1,0 +1,28 @@
+package phrase
+
+// Continuing a conversation in a successor.
+const (
+	ContinueRoom    = "Continue without a lost computer"
+	ContinueWhy     = "If a computer that this conversation depends on is lost for good, any member can continue the conversation without it."
+	ContinueAbout   = "You create a new conversation with the same name, settings and admins. The earlier messages stay above it. Each member decides whether to follow you."
+	ContinueWithout = "Leave behind"
+	ContinueNobody  = "Nobody"
+	ContinueCodes   = "The codes for phones stay valid. Stop them if a computer that is left behind could know one."
+	ContinueSubmit  = "Offer to continue"
+
+	ContinueNotice        = "I continue this conversation in a new one. If your Tertulia does not offer to follow, update it, or join with this link. It works only on the computers that I have included."
+	ContinueNoticeWithout = "I continue this conversation in a new one, without {{.Names}}. If your Tertulia does not offer to follow, update it, or join with this link. It works only on the computers that I have included."
+
+	OfferToAll    = "{{.Name}} offers to continue this conversation in a new one, with all members."
+	OfferWithout  = "{{.Name}} offers to continue this conversation in a new one, without {{.Names}}."
+	OfferExcludes = "{{.Name}} continues this conversation in a new one, without this computer. To take part, ask for an invite."
+	OffersTitle   = "Follow to the new conversation"
+	OffersAbout   = "Follow only if you agree with who is left out. The member who offers becomes the creator of the new conversation."
+	OffersChoose  = "Choose"
+	OfferFollow   = "Follow"
+	OfferFollowTo = "Follow {{.Name}}"
+
+	WaitFollower = "You can write here as soon as your computer meets somebody who has already followed to the new conversation."
+	CardEarlier  = "This was still open when the conversation was continued, and can no longer be used."
+	ExportParts  = "The earlier parts of the conversation have signatures of their own, and are in files beside this one."
+)

@@ -1,0 +1,24 @@
+package words
+
+import (
+	"fmt"
+
+	"tertulia/chat"
+)
+
+// Offer says who offers to continue a room, and who is left out.
+func Offer(o *chat.Offer) string {
+	switch {
+	case !o.Included:
+		return o.By + " continues the room in a new one, without this computer."
+	case len(o.LeftOut) == 0:
+		return o.By + " offers to continue the room in a new one, with all members."
+	}
+	return o.By + " offers to continue the room in a new one, without " + List(o.LeftOut) + "."
+}
+
+// WithoutCreator is the advice for a repair that only the creator's computer can make. It starts with a space.
+func WithoutCreator(room string) string {
+	return fmt.Sprintf(" (If the creator's computer is lost, any member can go on without it: "+
+		"tertulia rooms continue %.12s --without MEMBER)", room)
+}

@@ -1,0 +1,106 @@
+package action
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/capability"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
+)
+
+// nobody is the key of the option that leaves no computer behind. No node id is empty or blank.
+const nobody = " "
+
+// Continue offers to continue the group r in a successor, without the computers that the reader chooses.
+func (s Set) Continue(r *chat.Room) Action {
+	node := capability.Of(s.Node).Extended
+	if node == nil || r.Private() || !roomtext.MayWrite(r) || r.Members < 2 {
+		return Action{}
+	}
+	room := r.ID
+	load := func(ctx context.Context) (*Dialog, error) {
+		members, err := s.Node.Members(ctx, room)
+		if err != nil {
+			return nil, err
+		}
+		computers := s.computersField(members)
+		d := &Dialog{Title: s.Lang.Tr(phrase.ContinueRoom), Text: s.Lang.Tr(phrase.ContinueAbout), Fields: []Field{computers}}
+		if len(s.codesOf(ctx, room)) > 0 {
+			d.Notes = []string{s.Lang.Tr(phrase.ContinueCodes)}
+		}
+		d.Submit = s.submit(phrase.ContinueSubmit, func(ctx context.Context, v Values) (Result, error) {
+			successor, err := node.ContinueRoom(ctx, s.continueOptions(room, &computers, v[computers.ID]))
+			return Result{Room: successor.ID}, err
+		})
+		return d, nil
+	}
+	return Action{ID: "continue", Label: s.Lang.Tr(phrase.ContinueRoom), Icon: IconComputer, Load: load}
+}
+
+// computersField lists the other members' computers by node id, because a person may have lost only one of several.
+func (s Set) computersField(members []chat.Member) Field {
+	f := Field{ID: "without", Kind: Many, Label: s.Lang.Tr(phrase.ContinueWithout)}
+	for i := range members {
+		m := &members[i]
+		if m.Self {
+			continue
+		}
+		label := markup.VisibleLine(chat.ComputerName(m.Title, m.Name))
+		f.Options = append(f.Options, Option{Key: m.Name, Label: label, Below: roster.MemberCard(s.Lang, m).Below})
+	}
+	f.Options = append(f.Options, Option{Key: nobody, Label: s.Lang.Tr(phrase.ContinueNobody)})
+	return f
+}
+
+func (s Set) continueOptions(room string, computers *Field, chosen []string) chat.ContinueOptions {
+	o := chat.ContinueOptions{Room: room, Notice: s.Lang.Tr(phrase.ContinueNotice)}
+	var labels []string
+	for _, option := range computers.Options {
+		if option.Key != nobody && slices.Contains(chosen, option.Key) {
+			o.Without = append(o.Without, option.Key)
+			labels = append(labels, option.Label)
+		}
+	}
+	if len(labels) > 0 {
+		o.Notice = s.Lang.Tr(phrase.ContinueNoticeWithout, locale.Args{"Names": s.Lang.Names(labels)})
+	}
+	return o
+}
+
+// Offers lists the offers to continue r that the reader may follow.
+func (s Set) Offers(r *chat.Room) Action {
+	d := &Dialog{Title: s.Lang.Tr(phrase.OffersTitle), Text: s.Lang.Tr(phrase.OffersAbout)}
+	for i := range r.Offers {
+		d.Items = append(d.Items, s.FollowOffer(r, &r.Offers[i]))
+	}
+	d.Items = offered(d.Items...)
+	if len(d.Items) == 0 {
+		return Action{}
+	}
+	load := func(context.Context) (*Dialog, error) { return d, nil } // a Dialog without Submit would be drawn as a menu
+	return Action{ID: "offers", Label: d.Title, Icon: IconForward, Load: load}
+}
+
+// FollowOffer agrees to an offer of r.
+func (s Set) FollowOffer(r *chat.Room, o *chat.Offer) Action {
+	node := capability.Of(s.Node).Extended
+	if node == nil || !o.Included {
+		return Action{}
+	}
+	room, successor := r.ID, o.Successor
+	return Action{
+		ID:    "follow-" + successor,
+		Label: s.Lang.Tr(phrase.OfferFollowTo, named(o.By)),
+		Below: roomtext.OfferText(s.Lang, o),
+		Icon:  IconForward,
+		Run: func(ctx context.Context, _ Values) (Result, error) {
+			_, err := node.FollowRoom(ctx, room, successor)
+			return Result{Room: successor}, err
+		},
+	}
+}

@@ -1,0 +1,20 @@
+package roomtext
+
+import (
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+// OfferText says who offers to continue a room, and who is left out.
+func OfferText(lang locale.Language, o *chat.Offer) string {
+	text := phrase.OfferWithout
+	switch {
+	case !o.Included:
+		text = phrase.OfferExcludes
+	case len(o.LeftOut) == 0:
+		text = phrase.OfferToAll
+	}
+	return lang.Tr(text, locale.Args{"Name": markup.VisibleLine(o.By), "Names": markup.VisibleLine(lang.Names(o.LeftOut))})
+}

@@ -1,0 +1,235 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/capability"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+)
+
+// This file makes a successor for a room, and offers it to the members (docs/protocol/continuing.md#offer).
+
+var _ capability.Extended = (*Node)(nil)
+
+// ContinueRoom creates a successor of a group, offers it to all members but those in o.Without, and follows it. Any member
+// may call it. It returns the successor.
+func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.Room, error) {
+	old, err := n.roomToContinue(ctx, o.Room)
+	if err != nil {
+		return chat.Room{}, err
+	}
+	v := old.View()
+	offer, err := n.planOffer(ctx, old, o.Without)
+	if err != nil {
+		return chat.Room{}, err
+	}
+	name, err := n.people.Person(ctx, "")
+	if err != nil {
+		return chat.Room{}, err
+	}
+	if len(o.Notice) > maxNoticeBytes {
+		return chat.Room{}, chat.Errorf(chat.CodeInvalid, "The message is %d bytes long; at most %d can be sent.",
+			len(o.Notice), maxNoticeBytes)
+	}
+	created, err := n.CreateRoom(ctx, v.Meta.Name, entrytext.OrderOf(v.Mode()))
+	if err != nil {
+		return chat.Room{}, err
+	}
+	ctx = n.host.Ctx // the remaining steps must finish even if the caller does not wait
+	successor, err := n.rooms.Find(ctx, created.ID)
+	if err != nil {
+		return chat.Room{}, err
+	}
+	offer.Successor = successor.ID
+	err = n.prepareSuccessor(ctx, old, successor, &offer)
+	if err == nil {
+		err = old.WriteAndWait(ctx, old.OfferEntry(&offer))
+	}
+	if err != nil {
+		return chat.Room{}, errors.Join(err, n.leave(successor), n.DeleteRoom(ctx, created.ID, true))
+	}
+	link := successorLink(old, successor.ID, n.host.Device)
+	notice := cmp.Or(strings.TrimSpace(o.Notice), defaultNotice(v, offer.Without))
+	if _, err := n.Send(ctx, chat.Draft{Room: old.ID.String(), Username: name, Text: notice + "\n" + link}); err != nil {
+		old.Log.Warn("could not announce the successor to members with earlier versions", "err", err)
+	}
+	return n.link(ctx, old, successor)
+}
+
+// maxNoticeBytes leaves room for the link in the message that announces an offer.
+const maxNoticeBytes = chat.MaxTextBytes / 2
+
+func defaultNotice(v *roomview.View, without []ordering.DeviceKey) string {
+	var names []string
+	for _, d := range without {
+		names = append(names, v.ComputerOf(d))
+	}
+	leftOut := ""
+	if len(names) > 0 {
+		leftOut = ", without " + strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("I continue this conversation in a new one%s. If your Tertulia does not offer to follow, "+
+		"update it, or join with this link. It works only on the computers that I have included.", leftOut)
+}
+
+// roomToContinue returns the group ref, if the caller may offer a successor for it.
+func (n *Node) roomToContinue(ctx context.Context, ref string) (*replica.Room, error) {
+	if !host.IsOwner(ctx) {
+		return nil, host.ErrPhone
+	}
+	r, err := n.rooms.FindOpen(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	switch v := r.View(); {
+	case v.Private():
+		return nil, roomview.OnlyInGroups(v, "continue it in a new room")
+	case v.IsContinued():
+		return nil, v.ErrContinued()
+	case !v.Inside():
+		return nil, r.WhyClosed(ctx)
+	}
+	return r, nil
+}
+
+// planOffer divides the members of r into those that the names in without select, and the others.
+func (n *Node) planOffer(ctx context.Context, r *replica.Room, without []string) (offer roomview.Offer, err error) {
+	for _, name := range without {
+		_, devices, _, err := n.findMember(ctx, r, name)
+		if err != nil {
+			return offer, err
+		}
+		if slices.Contains(devices, n.host.Device) {
+			return offer, chat.Errorf(chat.CodeInvalid, "%q includes this computer, which cannot be left behind.", name).
+				WithHint("Specify the member by node id or peer id; see `tertulia members --json`.")
+		}
+		offer.Without = append(offer.Without, devices...)
+	}
+	slices.SortFunc(offer.Without, ordering.DeviceKey.Compare)
+	offer.Without = slices.Compact(offer.Without)
+	v := r.View()
+	for _, m := range v.Members {
+		isGoing := m.Former || v.HasDeparted(m.Device) || v.Bars(m.Device)
+		if !isGoing && !slices.Contains(offer.Without, m.Device) {
+			offer.Kept = append(offer.Kept, m.Device)
+		}
+	}
+	return offer, nil
+}
+
+// prepareSuccessor gives a new room the members and the settings of old.
+func (n *Node) prepareSuccessor(ctx context.Context, old, successor *replica.Room, offer *roomview.Offer) error {
+	v := old.View()
+	if err := n.admitInAdvance(ctx, v, successor, offer); err != nil {
+		return err
+	}
+	for _, d := range n.decisionsToRepeat(v, offer) {
+		entry, err := successor.AdminEntry(ctx, d, 0, nil)
+		if err == nil {
+			err = successor.WriteAndWait(ctx, entry)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	id := successor.ID.String()
+	for _, rule := range v.Rules {
+		if err := n.SetRule(ctx, id, rule, true); err != nil {
+			return err
+		}
+	}
+	if v.Profile.Description != "" {
+		if err := n.SetRoomDescription(ctx, id, v.Profile.Description); err != nil {
+			return err
+		}
+	}
+	if v.Profile.Picture != nil {
+		if err := n.SetRoomPicture(ctx, id, v.Profile.Picture); err != nil {
+			return err
+		}
+	}
+	if err := n.phones.RepeatDecisions(ctx, v, successor); err != nil {
+		return err
+	}
+	if err := n.copyRoll(ctx, old.ID.String(), id); err != nil || v.Timer == 0 {
+		return err
+	}
+	return n.SetTimer(ctx, id, v.Timer)
+}
+
+// admitInAdvance admits all devices of an offer to the successor, by an invite whose secret is discarded. The devices that
+// are left behind are admitted only in order to be removed. A later invite then does not let them in, and nor does a linked
+// device.
+func (n *Node) admitInAdvance(ctx context.Context, old *roomview.View, successor *replica.Room, offer *roomview.Offer) error {
+	isSelf := func(d ordering.DeviceKey) bool { return d == n.host.Device }
+	devices := slices.DeleteFunc(slices.Concat(offer.Kept, offer.Without), isSelf)
+	if len(devices) == 0 {
+		return nil
+	}
+	invite := ordering.Invite{Uses: uint32(len(devices))}
+	rand.Read(invite.Key[:])
+	entries := []*replica.PendingEntry{replica.PlainEntry(ordering.KindInvite, invite.Encode(), nil)}
+	for _, m := range old.Members {
+		if !slices.Contains(devices, m.Device) {
+			continue
+		}
+		if owner, isKnown := old.Authors.Owner(m.Device); isKnown {
+			entries = append(entries, successor.JoinerNameEntry(m.Device, owner.Name))
+		}
+		admit := ordering.Admit{Device: m.Device, Invite: invite.Key, Name: m.Name}
+		entries = append(entries, replica.PlainEntry(ordering.KindAdmit, admit.Encode(), nil))
+	}
+	return successor.WriteAndWait(ctx, entries...)
+}
+
+// decisionsToRepeat returns the decisions about devices that make a successor like the room of v.
+func (n *Node) decisionsToRepeat(v *roomview.View, offer *roomview.Offer) (decisions []ordering.Decision) {
+	for _, d := range offer.Without {
+		decisions = append(decisions, ordering.Decision{Deed: ordering.Expel, Device: d, Name: v.ComputerOf(d)})
+	}
+	bySeniority := slices.SortedStableFunc(slices.Values(v.Members), func(a, b dag.Member) int { return a.Admin - b.Admin })
+	for _, m := range bySeniority {
+		if m.Admin > 0 && m.Device != n.host.Device && slices.Contains(offer.Kept, m.Device) {
+			decisions = append(decisions, ordering.Decision{Deed: ordering.Appoint, Device: m.Device, Name: v.TitleOf(m.Device)})
+		}
+	}
+	for _, b := range v.Mailboxes {
+		if !b.Former {
+			added := ordering.Decision{Deed: ordering.Mailbox, Device: b.Device, Name: b.Name, Addrs: b.Addrs, On: true}
+			decisions = append(decisions, added)
+		}
+	}
+	for _, d := range v.Settlers {
+		if v.IsMailbox(d) || slices.Contains(offer.Kept, d) {
+			decisions = append(decisions, ordering.Decision{Deed: ordering.Settle, Device: d, Name: v.TitleOf(d), On: true})
+		}
+	}
+	return decisions
+}
+
+// copyRoll opens a voter roll with the names, the weights and the quorum of the roll of another room, if that has one.
+func (n *Node) copyRoll(ctx context.Context, from, to string) error {
+	rolls, err := n.Cards(ctx, chat.CardQuery{Room: from, Roll: true, Names: true})
+	if err != nil || len(rolls) == 0 {
+		return err
+	}
+	roll := rolls[0]
+	spec := chat.CardSpec{Type: chat.CardRoll, Title: roll.Title, Language: roll.Language, QuorumRule: roll.Roll.QuorumRule}
+	for _, e := range roll.Roll.Entries {
+		spec.Entries = append(spec.Entries, chat.RollEntry{Name: e.Name, Weight: e.Weight})
+	}
+	_, err = n.Send(ctx, chat.Draft{Room: to, Card: &spec})
+	return err
+}

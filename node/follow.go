@@ -1,0 +1,198 @@
+package node
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/mailing"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+)
+
+// This file follows a room to its successor, and keeps the two together (docs/protocol/continuing.md#following).
+
+// FollowRoom agrees to an offer in the Offers of a room, and returns the successor. The node joins it as soon as it meets a
+// member who has followed, or a mailbox. successor is the ID of the offered room.
+func (n *Node) FollowRoom(ctx context.Context, ref, successor string) (chat.Room, error) {
+	if !host.IsOwner(ctx) {
+		return chat.Room{}, host.ErrPhone
+	}
+	r, err := n.rooms.FindOpen(ctx, ref)
+	if err != nil {
+		return chat.Room{}, err
+	}
+	for _, old := range append(n.rooms.Predecessors(r), r) {
+		for _, offer := range old.View().Offers {
+			if offer.Successor.String() == strings.ToLower(successor) {
+				return n.follow(ctx, old, &offer)
+			}
+		}
+	}
+	return chat.Room{}, chat.Errorf(chat.CodeNotFound, "This offer to continue %s has been withdrawn, or has not arrived.",
+		r.View().Meta.Name)
+}
+
+func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Offer) (chat.Room, error) {
+	v := old.View()
+	successor := n.rooms.Room(offer.Successor)
+	isInside := successor != nil && successor.View().Inside() && !successor.View().IsLeft()
+	if !isInside && !slices.Contains(offer.Kept, n.host.Device) {
+		return chat.Room{}, chat.Errorf(chat.CodeForbidden, "%s continues %s without this computer.",
+			v.TitleOf(offer.By), v.Meta.Name).
+			WithHint("Ask them for an invite to the new room.")
+	}
+	if successor != nil && !isOffered(v, successor.View()) {
+		return chat.Room{}, chat.Errorf(chat.CodeForbidden, "The offer names a room that somebody else has created.")
+	}
+	if _, err := n.useInvite(ctx, successorLink(old, offer.Successor, offer.By)); err != nil {
+		return chat.Room{}, err
+	}
+	if err := n.devices.Rejoined(ctx, offer.Successor); err != nil {
+		return chat.Room{}, err
+	}
+	return n.link(ctx, old, n.rooms.Room(offer.Successor))
+}
+
+// isOffered reports whether old has an offer of successor by its creator, as far as the creator is known yet.
+func isOffered(old, successor *roomview.View) bool {
+	return old.OfferOf(successor.Meta.ID, successor.Creator()) != nil
+}
+
+// successorLink returns the link with which a device that was admitted in advance asks for a successor. Its secret
+// belongs to no invite, so it admits nobody.
+func successorLink(old *replica.Room, successor ordering.RoomID, creator ordering.DeviceKey) string {
+	v := old.View()
+	l := invite.Link{
+		Room:   successor,
+		Name:   v.Meta.Name,
+		Secret: successorSecret(old.ID, successor),
+		Peers:  []invite.Peer{{Device: creator}},
+	}
+	for _, b := range v.Mailboxes {
+		if !b.Former {
+			l.Peers = append(l.Peers, invite.Peer{Device: b.Device})
+		}
+	}
+	return l.String()
+}
+
+func successorSecret(old, successor ordering.RoomID) [32]byte {
+	return sha256.Sum256(slices.Concat([]byte("tertulia successor 1\x00"), old[:], successor[:]))
+}
+
+// offerBehind returns the offer whose announcement has the given link, and its room. It returns nil for any other link.
+func (n *Node) offerBehind(link string) (*replica.Room, *roomview.Offer) {
+	l, err := invite.Parse(link, time.Time{})
+	if err != nil {
+		return nil, nil
+	}
+	for _, r := range n.rooms.All() {
+		offer := r.View().OfferOf(l.Room, ordering.DeviceKey{})
+		if offer != nil && !r.View().IsLeft() && l.Secret == successorSecret(r.ID, l.Room) {
+			return r, offer
+		}
+	}
+	return nil, nil
+}
+
+// link makes successor stand for old on this node, with the same local settings, and returns its summary.
+func (n *Node) link(ctx context.Context, old, successor *replica.Room) (chat.Room, error) {
+	settings := old.View().Room.Settings
+	settings.Nearby, settings.NearbyUntil = false, 0
+	for _, r := range []*replica.Room{old, successor} {
+		if err := n.SetRoomSettings(ctx, r.ID.String(), settings); err != nil {
+			return chat.Room{}, err
+		}
+	}
+	if err := old.SetFollowed(ctx, successor.ID, true); err != nil {
+		return chat.Room{}, err
+	}
+	return n.history.RoomOf(ctx, successor)
+}
+
+// leavePredecessors is called before the user leaves r. Leaving a successor in which nobody else has taken part only
+// takes back the decision to continue. Otherwise the user leaves the earlier rooms too.
+func (n *Node) leavePredecessors(ctx context.Context, r *replica.Room) (errs error) {
+	v := r.View()
+	takesBack := v.Meta.State != string(chat.Joined) || len(v.Chains) == 1
+	for _, old := range n.rooms.Predecessors(r) {
+		hasOtherSuccessor := len(old.View().Followed) > 1
+		if takesBack && old.View().OfferOf(r.ID, n.host.Device) != nil && old.View().Inside() {
+			errs = errors.Join(errs, old.WriteAndWait(ctx, old.OfferEntry(nil)))
+		}
+		if takesBack || hasOtherSuccessor {
+			return errors.Join(errs, old.SetFollowed(ctx, r.ID, false))
+		}
+		errs = errors.Join(errs, n.leave(old))
+		r = old
+	}
+	return errs
+}
+
+// completeSuccessor fills in the fields of a room's summary that come from its predecessors.
+func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *chat.Room) {
+	if !host.IsOwner(ctx) {
+		room.Offers = nil
+	}
+	r := n.rooms.Room(id)
+	if r == nil {
+		return
+	}
+	for _, old := range n.rooms.Predecessors(r) {
+		room.Continues = append(room.Continues, old.ID.String())
+		if host.IsOwner(ctx) {
+			room.Offers = slices.Concat(old.View().Room.Offers, room.Offers)
+		}
+	}
+	unanswered := []chat.WaitReason{chat.WaitAdmission, chat.WaitInviters, chat.WaitMember}
+	if len(room.Continues) > 0 && room.State == chat.Joining && slices.Contains(unanswered, room.Waiting.Reason) {
+		room.Waiting = chat.Waiting{Reason: chat.WaitFollower}
+	}
+}
+
+// tendSuccessors does what following leaves for later, until ctx is done. It moves phones and mailboxes to a successor once
+// this device is inside, and shows the earlier room again if the successor is lost.
+func (n *Node) tendSuccessors(ctx context.Context) {
+	changes := n.host.Changes(ctx)
+	hasPhones := make(map[ordering.RoomID]bool) // the successors to which the phones have moved
+	mailboxes := mailing.NewSuccessors(n.host)
+	for isOpen := true; isOpen; _, isOpen = <-changes {
+		for _, old := range n.rooms.All() {
+			for _, id := range old.View().Followed {
+				var err error
+				switch successor := n.rooms.Room(id); {
+				case old.View().IsLeft():
+				case isLost(old.View(), successor):
+					err = old.SetFollowed(ctx, id, false)
+				case successor.View().Inside():
+					mailboxes.Announce(old, successor)
+					if !hasPhones[id] {
+						hasPhones[id] = true
+						err = n.phones.Move(ctx, old, successor)
+					}
+				}
+				if err != nil && ctx.Err() == nil {
+					old.Log.Warn("could not finish following the room to its successor", "err", err)
+				}
+			}
+		}
+	}
+}
+
+// isLost reports whether successor, which may be nil, can no longer stand for old.
+func isLost(old *roomview.View, successor *replica.Room) bool {
+	if successor == nil {
+		return true
+	}
+	v := successor.View()
+	isByAnotherDevice := old.OfferOf(successor.ID, ordering.DeviceKey{}) != nil && !isOffered(old, v)
+	return v.IsLeft() || v.Meta.State == string(chat.Failed) || isByAnotherDevice
+}

@@ -1,0 +1,113 @@
+package replica
+
+import (
+	"context"
+	"crypto/rand"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/clientid"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// This file tracks the offers to continue the room in a successor, and which of them the user has followed
+// (docs/protocol/continuing.md).
+
+// changesOffers reports whether w may add or withdraw an offer.
+func changesOffers(w *storage.Write) bool {
+	isOffer := func(x storage.Entry) bool {
+		return x.Entry.Client != nil && clientid.Offer.Marks(x.Entry.Kind, x.Entry.Client.ID)
+	}
+	return len(w.Opened) > 0 || w.Install != nil || slices.ContainsFunc(w.Entries, isOffer)
+}
+
+// loadOffers reads each device's newest offer. It reads the stored lines, so that it also finds those that an earlier
+// version has received.
+func (ls *lines) loadOffers(ctx context.Context) error {
+	rows, err := ls.Host.Store.LastQuietLines(ctx, ls.ID, clientid.Offer.ID(""))
+	if err != nil {
+		return err
+	}
+	var offers []roomview.Offer
+	seen := make(map[ordering.DeviceKey]bool)
+	for i := range rows {
+		row := &rows[i]
+		author := row.ID.Origin.Device
+		if seen[author] || ls.state.pair != (ordering.Pair{}) {
+			continue
+		}
+		seen[author] = true
+		e, _, err := ls.Host.Store.Entry(ctx, ls.ID, row.ID)
+		if err != nil {
+			return err
+		}
+		p, err := ls.keys.Ring.Read(e)
+		if err != nil {
+			continue // the line has lost its body
+		}
+		if o, ok := roomview.ParseOffer(p.Text); ok && o.Successor != ls.ID {
+			o.By, o.Arrival = author, row.Arrival
+			offers = append(offers, o)
+		}
+	}
+	if len(offers)+len(ls.offers) > 0 {
+		ls.shownMembersVersion = -1
+	}
+	slices.Reverse(offers)
+	ls.offers = offers
+	return nil
+}
+
+func (ls *lines) followedKey() string { return host.SettingFollowed + ls.ID.String() }
+
+// loadFollowed reads which offers the user has followed.
+func (ls *lines) loadFollowed(ctx context.Context) error {
+	stored, err := ls.Host.Store.Get(ctx, ls.followedKey())
+	var followed []ordering.RoomID
+	for id := range slices.Chunk(stored, len(ordering.RoomID{})) {
+		if len(id) == len(ordering.RoomID{}) {
+			followed = append(followed, ordering.RoomID(id))
+		}
+	}
+	ls.setFollowed(followed)
+	return err
+}
+
+func (ls *lines) setFollowed(followed []ordering.RoomID) {
+	ls.followed = followed
+	ls.Host.SetSuccessors(ls.ID, followed)
+}
+
+// SetFollowed records whether the user follows the room to a successor.
+func (r *Room) SetFollowed(ctx context.Context, successor ordering.RoomID, follows bool) error {
+	return r.calls.do(ctx, func() error {
+		isSuccessor := func(id ordering.RoomID) bool { return id == successor }
+		followed := slices.DeleteFunc(slices.Clone(r.lines.followed), isSuccessor)
+		if follows {
+			followed = append(followed, successor)
+		}
+		var stored []byte
+		for _, id := range followed {
+			stored = append(stored, id[:]...)
+		}
+		if err := r.Host.Store.Put(ctx, r.lines.followedKey(), stored); err != nil {
+			return err
+		}
+		r.lines.setFollowed(followed)
+		defer r.Host.Notify(chat.Changes{All: true})
+		defer r.Siblings.MembersChanged()
+		return r.views.ShowTitles()
+	})
+}
+
+// OfferEntry returns the line that makes an offer, or that withdraws this device's offer if o is nil.
+func (r *Room) OfferEntry(o *roomview.Offer) *PendingEntry {
+	p := ordering.Payload{Name: r.Host.NodeID}
+	if o != nil {
+		p.Text = o.Text()
+	}
+	return r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Offer.ID(rand.Text()), p)
+}

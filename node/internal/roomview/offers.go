@@ -1,0 +1,147 @@
+package roomview
+
+import (
+	"encoding/base64"
+	"encoding/binary"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Offer is a device's offer to continue the room in a successor (docs/protocol/continuing.md#offer).
+type Offer struct {
+	Successor ordering.RoomID
+	Without   []ordering.DeviceKey // the devices that the author has chosen to leave behind
+	Kept      []ordering.DeviceKey // the devices that the author has admitted to the successor
+
+	By      ordering.DeviceKey // the author of the line
+	Arrival uint64             // the line's storage.Row.Arrival
+}
+
+const (
+	keySize         = len(ordering.DeviceKey{})
+	offerHeaderSize = len(ordering.RoomID{}) + 2
+)
+
+// Text returns the text of the line that makes the offer.
+func (o *Offer) Text() string {
+	b := binary.BigEndian.AppendUint16(slices.Clone(o.Successor[:]), uint16(len(o.Without)))
+	for _, d := range slices.Concat(o.Without, o.Kept) {
+		b = append(b, d[:]...)
+	}
+	return base64.StdEncoding.EncodeToString(b)
+}
+
+// ParseOffer reverses [Offer.Text]. It returns false for a malformed text, and for the empty text that withdraws an offer.
+func ParseOffer(text string) (o Offer, ok bool) {
+	b, err := base64.StdEncoding.DecodeString(text)
+	if err != nil || len(b) < offerHeaderSize || (len(b)-offerHeaderSize)%keySize != 0 {
+		return Offer{}, false
+	}
+	var devices []ordering.DeviceKey
+	for key := range slices.Chunk(b[offerHeaderSize:], keySize) {
+		devices = append(devices, ordering.DeviceKey(key))
+	}
+	without := int(binary.BigEndian.Uint16(b[len(o.Successor):]))
+	if without > len(devices) {
+		return Offer{}, false
+	}
+	return Offer{Successor: ordering.RoomID(b), Without: devices[:without], Kept: devices[without:]}, true
+}
+
+// IsContinued reports whether the user has followed an offer, so that a successor stands for this room.
+func (v *View) IsContinued() bool { return len(v.Followed) > 0 }
+
+// ErrContinued returns the error for an attempt to write in a room that has been continued.
+func (v *View) ErrContinued() error {
+	return chat.Errorf(chat.CodeForbidden,
+		"%s continues in a new room. Its earlier messages can be read, forwarded and deleted, but not answered or changed.",
+		v.Meta.Name).
+		WithHint("Open it by its name: %q", v.Meta.Name)
+}
+
+// OfferOf returns the offer of a successor, or nil. If several devices offer the same successor, creator selects one.
+func (v *View) OfferOf(successor ordering.RoomID, creator ordering.DeviceKey) *Offer {
+	for i := range v.Offers {
+		o := &v.Offers[i]
+		if o.Successor == successor && (o.By == creator || creator == ordering.DeviceKey{}) {
+			return o
+		}
+	}
+	return nil
+}
+
+// Creator returns the device that created the room, or zero if the genesis entry has not arrived.
+func (v *View) Creator() ordering.DeviceKey {
+	for _, m := range v.Members {
+		if m.Creator {
+			return m.Device
+		}
+	}
+	return ordering.DeviceKey{}
+}
+
+// FindLeftBehind returns the value of [View.LeftBehind].
+func (v *View) FindLeftBehind() map[ordering.DeviceKey]uint64 {
+	var leftBehind map[ordering.DeviceKey]uint64
+	for _, successor := range v.Followed {
+		o := v.OfferOf(successor, ordering.DeviceKey{})
+		if o == nil {
+			continue
+		}
+		if leftBehind == nil {
+			leftBehind = make(map[ordering.DeviceKey]uint64)
+		}
+		for _, d := range o.Without {
+			leftBehind[d] = o.Arrival
+		}
+	}
+	return leftBehind
+}
+
+// HasLeftBehind reports whether the user has followed an offer that leaves d behind.
+func (v *View) HasLeftBehind(d ordering.DeviceKey) bool {
+	_, isLeftBehind := v.LeftBehind[d]
+	return isLeftBehind
+}
+
+// IsAfterLeavingBehind reports whether a line is by a device that was left behind, and has arrived after that offer. The
+// device may be stolen, so such a line must not change the messages that the successor shows.
+func (v *View) IsAfterLeavingBehind(line *storage.Row) bool {
+	offered, isLeftBehind := v.LeftBehind[line.ID.Origin.Device]
+	return isLeftBehind && line.Arrival > offered
+}
+
+// OpenOffers returns the offers that the user has not followed, except for those of devices that were left behind.
+func (v *View) OpenOffers() (open []chat.Offer) {
+	for i := range v.Offers {
+		o := &v.Offers[i]
+		if slices.Contains(v.Followed, o.Successor) || v.HasLeftBehind(o.By) {
+			continue
+		}
+		open = append(open, chat.Offer{
+			Successor: o.Successor.String(),
+			By:        v.TitleOf(o.By),
+			LeftOut:   v.computersMissingFrom(o.Kept),
+			Included:  slices.Contains(o.Kept, v.Origin.Device),
+		})
+	}
+	return open
+}
+
+// computersMissingFrom names the members that are not among the given devices.
+func (v *View) computersMissingFrom(devices []ordering.DeviceKey) (names []string) {
+	for _, m := range v.Members {
+		if !m.Former && !slices.Contains(devices, m.Device) {
+			names = append(names, v.ComputerOf(m.Device))
+		}
+	}
+	return names
+}
+
+// ComputerOf returns the title of a device together with its node id.
+func (v *View) ComputerOf(d ordering.DeviceKey) string {
+	return chat.ComputerName(v.TitleOf(d), v.Names[d])
+}
