@@ -38,3 +38,14 @@ func (s extendedService) FollowRoom(
 	room, err := s.node.FollowRoom(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetSuccessor())
 	return connect.NewResponse(&pb.FollowRoomResponse{Room: schema.Room(room)}), err
 }
+
+func (s extendedService) SyncWorkspace(
+	ctx context.Context,
+	req *connect.Request[pb.SyncWorkspaceRequest],
+) (*connect.Response[pb.SyncWorkspaceResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrTooOld
+	}
+	merged, err := s.node.SyncWorkspace(ctx, schema.ChatWorkspace(req.Msg.GetBase()), schema.ChatWorkspace(req.Msg.GetEdited()))
+	return connect.NewResponse(&pb.SyncWorkspaceResponse{Workspace: schema.Workspace(merged)}), err
+}

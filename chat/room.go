@@ -46,6 +46,8 @@ type Room struct {
 	// LoneAdmin reports that this node is the only administrator of a room with at least SeveralMembers
 	// members, and should appoint a second one.
 	LoneAdmin bool
+	// OnlyCopy reports that this computer is the only one in a group. Phones and mailboxes cannot replace it.
+	OnlyCopy bool
 	// UndeliveredFiles counts the files of the last 30 days that were sent from this node, also by
 	// its phones, and that no other member and no mailbox has.
 	UndeliveredFiles int

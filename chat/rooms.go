@@ -69,6 +69,7 @@ func (r *Room) Equal(o *Room) bool {
 		r.Timer == o.Timer &&
 		r.Admin == o.Admin &&
 		r.LoneAdmin == o.LoneAdmin &&
+		r.OnlyCopy == o.OnlyCopy &&
 		slices.Equal(r.Rules, o.Rules) &&
 		slices.Equal(r.Newcomers, o.Newcomers) &&
 		slices.Equal(r.Refused, o.Refused) &&

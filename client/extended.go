@@ -24,3 +24,11 @@ func (c *Client) FollowRoom(ctx context.Context, room, successor string) (chat.R
 	reply, err := call(ctx, c.extended.FollowRoom, &pb.FollowRoomRequest{Room: room, Successor: successor})
 	return schema.ChatRoom(reply.GetRoom()), orTooOld(err, schema.ErrTooOld)
 }
+
+// SyncWorkspace records how a window has changed its drafts and folders from base to edited, and returns them merged with those
+// of the person's linked devices. base is the last result that the window has taken over.
+func (c *Client) SyncWorkspace(ctx context.Context, base, edited chat.Workspace) (chat.Workspace, error) {
+	request := &pb.SyncWorkspaceRequest{Base: schema.Workspace(base), Edited: schema.Workspace(edited)}
+	reply, err := call(ctx, c.extended.SyncWorkspace, request)
+	return schema.ChatWorkspace(reply.GetWorkspace()), orTooOld(err, schema.ErrTooOld)
+}

@@ -171,6 +171,12 @@ func (n *Node) LinkDevice(ctx context.Context, text string) error {
 	return err
 }
 
+// SyncWorkspace records how a window has changed its drafts and folders from base to edited, and returns them merged with those
+// of the user's linked devices. base is the last result that the window has taken over. Without linked devices it returns edited.
+func (n *Node) SyncWorkspace(ctx context.Context, base, edited chat.Workspace) (chat.Workspace, error) {
+	return n.devices.SyncWorkspace(ctx, base, edited)
+}
+
 // RemoveDevice unlinks another of the user's devices, given by name or peer id, and removes it from the
 // user's rooms.
 func (n *Node) RemoveDevice(ctx context.Context, device string) error {

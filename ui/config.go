@@ -12,7 +12,6 @@ import (
 	"tertulia/internal/inputmethod"
 	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/composer"
-	"tertulia/ui/internal/rooms"
 )
 
 // Limits on the window state that is saved across restarts.
@@ -225,6 +224,8 @@ type State struct {
 	Played []string `toml:"played,omitempty"` // IDs of the voice messages that were played last, oldest first
 
 	Folders []Folder `toml:"folders,omitempty"` // in the order of their tabs
+	// SharedFolders is what Folders was after the last exchange with the user's linked devices.
+	SharedFolders []Folder `toml:"shared_folders,omitempty"`
 
 	TentativeExplained bool `toml:"tentative_explained,omitempty"` // the mark of tentative messages has been explained
 }
@@ -248,7 +249,10 @@ type RoomState struct {
 	Mentions     string `toml:"mentions,omitempty"`      // space-separated IDs of unseen mentions of the user
 	SeenMentions string `toml:"seen_mentions,omitempty"` // likewise, of seen mentions among the unread messages
 
-	AdvisedClass bool `toml:"advised_class"` // the advice to restrict inviting was dismissed
+	AdvisedClass bool `toml:"advised_class"`          // the advice to restrict inviting was dismissed
+	AdvisedCopy  bool `toml:"advised_copy,omitempty"` // the advice to add a second computer was dismissed
+
+	SharedDraft string `toml:"shared_draft,omitempty"` // the draft after the last exchange with the user's linked devices
 
 	Offers string `toml:"offers,omitempty"` // space-separated IDs of the successors whose offers were dismissed
 
@@ -282,8 +286,8 @@ func (s *State) Mend() bool {
 			s.Rooms[id] = r
 		}
 	}
-	if len(s.Folders) > rooms.MaxFolders {
-		s.Folders, mended = s.Folders[:rooms.MaxFolders], true
+	if len(s.Folders) > chat.MaxFolders {
+		s.Folders, mended = s.Folders[:chat.MaxFolders], true
 	}
 	if len(s.Rooms) > maxSavedRooms {
 		mended = true

@@ -36,7 +36,8 @@ type connection struct {
 	source Source
 	saved  atomic.Pointer[State] // the state last passed to source.KeepState
 
-	files *files.Queue
+	files     *files.Queue
+	workspace workspaceSync
 
 	received *present.Snapshot   // the session's last snapshot, or nil
 	chosen   *choice             // nil once the chosen room is loaded

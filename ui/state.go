@@ -15,7 +15,6 @@ import (
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/conversation"
 	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/rooms"
 )
 
 // viewState holds the per-room view state that is saved across restarts.
@@ -25,7 +24,8 @@ type viewState struct {
 	dismissed map[string]dismissedAdvice // dismissed advice, by room ID
 	played    []string                   // see [State.Played]
 	advice    string                     // the text of the advice that is shown
-	folders   []rooms.Folder
+	folders   []chat.Folder
+	shared    chat.Workspace                          // the drafts and folders after the last exchange with the node
 	reactions map[string]conversation.UnseenReactions // by room ID
 
 	markExplained bool   // see [State.TentativeExplained]
@@ -43,9 +43,8 @@ func restoreViewState(s *State) *viewState {
 		dismissed: map[string]dismissedAdvice{},
 	}
 	m.markExplained = s.TentativeExplained
-	for _, folder := range s.Folders {
-		m.folders = append(m.folders, rooms.Folder(folder))
-	}
+	m.folders = restoreFolders(s.Folders)
+	m.shared = chat.Workspace{Drafts: map[string]string{}, Folders: restoreFolders(s.SharedFolders)}
 	m.reactions = map[string]conversation.UnseenReactions{}
 	for id, r := range s.Rooms {
 		m.reactions[id] = conversation.UnseenReactions{Scanned: r.Scanned, Messages: strings.Fields(r.Reacted)}
@@ -54,20 +53,41 @@ func restoreViewState(s *State) *viewState {
 			to.Edits = r.Edits
 			m.work.Drafts[id] = composer.Draft{Text: r.Draft, Reply: to, Before: r.Before}
 		}
+		if r.SharedDraft != "" {
+			m.shared.Drafts[id] = r.SharedDraft
+		}
 		if r.Top != "" {
 			m.places[id] = present.Place{ID: r.Top, Bottom: r.Bottom}
 		}
-		if a := (dismissedAdvice{r.Advised, r.AdvisedClass, r.Offers}); a != (dismissedAdvice{}) {
+		if a := (dismissedAdvice{r.Advised, r.AdvisedClass, r.AdvisedCopy, r.Offers}); a != (dismissedAdvice{}) {
 			m.dismissed[id] = a
 		}
 	}
 	return m
 }
 
+func restoreFolders(saved []Folder) (folders []chat.Folder) {
+	for _, folder := range saved {
+		folders = append(folders, chat.Folder(folder))
+	}
+	return folders
+}
+
+func savedFolders(folders []chat.Folder) (saved []Folder) {
+	for _, folder := range folders {
+		saved = append(saved, Folder(folder))
+	}
+	return saved
+}
+
 // saveState saves the current window state if it has changed.
 func (w *Window) saveState() {
+	if w.shown.Room == "" {
+		return
+	}
+	w.noteWorkspace()
 	keep := w.session.source.KeepState
-	if keep == nil || w.shown.Room == "" {
+	if keep == nil {
 		return
 	}
 	w.keepPlace()
@@ -87,6 +107,7 @@ func isSameState(a, b *State) bool {
 	sameFolder := func(a, b Folder) bool { return a.Name == b.Name && slices.Equal(a.Rooms, b.Rooms) }
 	sameSizes := a.Width == b.Width && a.Height == b.Height && a.ListWidth == b.ListWidth
 	sameRooms := a.Room == b.Room && maps.Equal(a.Rooms, b.Rooms) && slices.EqualFunc(a.Folders, b.Folders, sameFolder)
+	sameRooms = sameRooms && slices.EqualFunc(a.SharedFolders, b.SharedFolders, sameFolder)
 	sameLists := slices.Equal(a.Emoji, b.Emoji) && slices.Equal(a.Words, b.Words) && slices.Equal(a.Played, b.Played)
 	return sameSizes && sameRooms && sameLists && a.TentativeExplained == b.TentativeExplained
 }
@@ -113,11 +134,15 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 		r := s.Rooms[id]
 		r.Advised = a.admin
 		r.AdvisedClass = a.class
+		r.AdvisedCopy = a.onlyCopy
 		r.Offers = a.offers
 		s.Rooms[id] = r
 	}
-	for _, folder := range m.folders {
-		s.Folders = append(s.Folders, Folder(folder))
+	s.Folders, s.SharedFolders = savedFolders(m.folders), savedFolders(m.shared.Folders)
+	for id, text := range m.shared.Drafts {
+		r := s.Rooms[id]
+		r.SharedDraft = text
+		s.Rooms[id] = r
 	}
 	for id, unseen := range m.reactions {
 		if unseen.Scanned > 0 {
@@ -183,14 +208,15 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 
 // dismissedAdvice records which advice bars the user has dismissed in a room.
 type dismissedAdvice struct {
-	admin, class bool
-	offers       string // see RoomState.Offers
+	admin, class, onlyCopy bool
+	offers                 string // see RoomState.Offers
 }
 
 // adviceAfter is how many messages a small room has before its admin is asked to name a second one.
 const adviceAfter = 50
 
 // advise shows the first applicable advice that the user has not dismissed:
+//   - add a second computer, if everybody else in a room with many messages is on a phone;
 //   - name a second admin, if the user is the only admin of a room with many messages or members;
 //   - restrict who may invite, if the user is an admin of a large room.
 //
@@ -203,7 +229,11 @@ func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, opened, trouble 
 	isLarge := room.Members >= chat.ManyMembers
 	needsSecondAdmin := room.LoneAdmin && (room.Total >= adviceAfter || isLarge)
 	needsClassRule := room.Admin && isLarge && !slices.Contains(room.Rules, chat.RuleClass)
+	needsSecondComputer := room.OnlyCopy && room.Phones > 0 && room.Total >= adviceAfter
 	switch {
+	case needsSecondComputer && !heard.onlyCopy:
+		heard.onlyCopy = true
+		a = kit.Advice{Text: kit.Tr(phrase.OnlyCopy), Heard: note}
 	case needsSecondAdmin && !heard.admin:
 		heard.admin = true
 		a = kit.Advice{Text: kit.Tr(phrase.LoneAdmin), Action: kit.Tr(phrase.Members), Do: m.OnMembers, Heard: note}

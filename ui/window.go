@@ -207,7 +207,7 @@ func (w *Window) buildMain() {
 
 	w.rooms.Folders.Win = w.win
 	w.rooms.Folders.Restore(w.viewState.folders)
-	w.rooms.Folders.OnChange = func(all []rooms.Folder) {
+	w.rooms.Folders.OnChange = func(all []chat.Folder) {
 		w.viewState.folders = all
 		w.saveState()
 	}
@@ -336,6 +336,9 @@ func (w *Window) show(s *present.Snapshot) {
 	}
 	w.room.Editor.MessagesChanged()
 	w.saveState()
+	if entered || s.Looks != before.Looks {
+		w.syncWorkspace()
+	}
 }
 
 // bannerAction returns the label and the action of the button on the warning bar. The action is nil if there is none.

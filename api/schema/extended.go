@@ -16,3 +16,21 @@ func offer(o chat.Offer) *pb.Offer {
 func chatOffer(o *pb.Offer) chat.Offer {
 	return chat.Offer{Successor: o.GetSuccessor(), By: o.GetBy(), LeftOut: o.GetLeftOut(), Included: o.GetIncluded()}
 }
+
+// Workspace converts w to its message.
+func Workspace(w chat.Workspace) *pb.Workspace {
+	out := &pb.Workspace{Drafts: w.Drafts}
+	for _, f := range w.Folders {
+		out.Folders = append(out.Folders, &pb.RoomFolder{Name: f.Name, Rooms: f.Rooms})
+	}
+	return out
+}
+
+// ChatWorkspace is the inverse of [Workspace].
+func ChatWorkspace(w *pb.Workspace) chat.Workspace {
+	out := chat.Workspace{Drafts: w.GetDrafts()}
+	for _, f := range w.GetFolders() {
+		out.Folders = append(out.Folders, chat.Folder{Name: f.GetName(), Rooms: f.GetRooms()})
+	}
+	return out
+}

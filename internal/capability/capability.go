@@ -17,6 +17,9 @@ type Extended interface {
 	ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.Room, error)
 	// FollowRoom agrees to the offer of the room with the ID successor, and returns that room.
 	FollowRoom(ctx context.Context, room, successor string) (chat.Room, error)
+	// SyncWorkspace records how a window has changed its drafts and folders from base to edited, and returns them merged with
+	// those of the person's linked devices. base is the last result that the window has taken over.
+	SyncWorkspace(ctx context.Context, base, edited chat.Workspace) (chat.Workspace, error)
 }
 
 // Set holds a node as each of the optional interfaces. A field is nil if the node does not implement that interface.

@@ -2520,7 +2520,9 @@ type RoomInfo struct {
 	// The number of messages in those rooms; `total` does not include them.
 	EarlierTotal uint64 `protobuf:"varint,45,opt,name=earlier_total,json=earlierTotal,proto3" json:"earlier_total,omitempty"`
 	// The id of the room to which the user has followed. Such a room is not listed, and only its id finds it.
-	Successor     string `protobuf:"bytes,46,opt,name=successor,proto3" json:"successor,omitempty"`
+	Successor string `protobuf:"bytes,46,opt,name=successor,proto3" json:"successor,omitempty"`
+	// This computer is the only one in a group. Phones and mailboxes cannot replace it.
+	OnlyCopy      bool `protobuf:"varint,47,opt,name=only_copy,json=onlyCopy,proto3" json:"only_copy,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2877,6 +2879,13 @@ func (x *RoomInfo) GetSuccessor() string {
 	return ""
 }
 
+func (x *RoomInfo) GetOnlyCopy() bool {
+	if x != nil {
+		return x.OnlyCopy
+	}
+	return false
+}
+
 // Offer is a member's offer to continue a room in a successor.
 type Offer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -3109,6 +3118,213 @@ func (x *FollowRoomRequest) GetSuccessor() string {
 	return ""
 }
 
+// Workspace is the part of a window's state that follows a person to their linked devices.
+type Workspace struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The unsent texts, by room ID.
+	Drafts map[string]string `protobuf:"bytes,1,rep,name=drafts,proto3" json:"drafts,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// The folders, in the order of their tabs.
+	Folders       []*RoomFolder `protobuf:"bytes,2,rep,name=folders,proto3" json:"folders,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Workspace) Reset() {
+	*x = Workspace{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Workspace) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Workspace) ProtoMessage() {}
+
+func (x *Workspace) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Workspace.ProtoReflect.Descriptor instead.
+func (*Workspace) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{35}
+}
+
+func (x *Workspace) GetDrafts() map[string]string {
+	if x != nil {
+		return x.Drafts
+	}
+	return nil
+}
+
+func (x *Workspace) GetFolders() []*RoomFolder {
+	if x != nil {
+		return x.Folders
+	}
+	return nil
+}
+
+// RoomFolder is a named set of rooms.
+type RoomFolder struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// Room IDs.
+	Rooms         []string `protobuf:"bytes,2,rep,name=rooms,proto3" json:"rooms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomFolder) Reset() {
+	*x = RoomFolder{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomFolder) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomFolder) ProtoMessage() {}
+
+func (x *RoomFolder) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomFolder.ProtoReflect.Descriptor instead.
+func (*RoomFolder) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{36}
+}
+
+func (x *RoomFolder) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *RoomFolder) GetRooms() []string {
+	if x != nil {
+		return x.Rooms
+	}
+	return nil
+}
+
+type SyncWorkspaceRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The last response that the client has taken over. It is empty in the first call.
+	Base *Workspace `protobuf:"bytes,1,opt,name=base,proto3" json:"base,omitempty"`
+	// The client's current workspace.
+	Edited        *Workspace `protobuf:"bytes,2,opt,name=edited,proto3" json:"edited,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SyncWorkspaceRequest) Reset() {
+	*x = SyncWorkspaceRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SyncWorkspaceRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SyncWorkspaceRequest) ProtoMessage() {}
+
+func (x *SyncWorkspaceRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SyncWorkspaceRequest.ProtoReflect.Descriptor instead.
+func (*SyncWorkspaceRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{37}
+}
+
+func (x *SyncWorkspaceRequest) GetBase() *Workspace {
+	if x != nil {
+		return x.Base
+	}
+	return nil
+}
+
+func (x *SyncWorkspaceRequest) GetEdited() *Workspace {
+	if x != nil {
+		return x.Edited
+	}
+	return nil
+}
+
+type SyncWorkspaceResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Workspace     *Workspace             `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SyncWorkspaceResponse) Reset() {
+	*x = SyncWorkspaceResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SyncWorkspaceResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SyncWorkspaceResponse) ProtoMessage() {}
+
+func (x *SyncWorkspaceResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SyncWorkspaceResponse.ProtoReflect.Descriptor instead.
+func (*SyncWorkspaceResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{38}
+}
+
+func (x *SyncWorkspaceResponse) GetWorkspace() *Workspace {
+	if x != nil {
+		return x.Workspace
+	}
+	return nil
+}
+
 type FollowRoomResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Room          *RoomInfo              `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
@@ -3118,7 +3334,7 @@ type FollowRoomResponse struct {
 
 func (x *FollowRoomResponse) Reset() {
 	*x = FollowRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3130,7 +3346,7 @@ func (x *FollowRoomResponse) String() string {
 func (*FollowRoomResponse) ProtoMessage() {}
 
 func (x *FollowRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3143,7 +3359,7 @@ func (x *FollowRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowRoomResponse.ProtoReflect.Descriptor instead.
 func (*FollowRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{35}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *FollowRoomResponse) GetRoom() *RoomInfo {
@@ -3176,7 +3392,7 @@ type Newcomer struct {
 
 func (x *Newcomer) Reset() {
 	*x = Newcomer{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3188,7 +3404,7 @@ func (x *Newcomer) String() string {
 func (*Newcomer) ProtoMessage() {}
 
 func (x *Newcomer) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3201,7 +3417,7 @@ func (x *Newcomer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Newcomer.ProtoReflect.Descriptor instead.
 func (*Newcomer) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{36}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Newcomer) GetName() string {
@@ -3293,7 +3509,7 @@ type Person struct {
 
 func (x *Person) Reset() {
 	*x = Person{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3305,7 +3521,7 @@ func (x *Person) String() string {
 func (*Person) ProtoMessage() {}
 
 func (x *Person) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3318,7 +3534,7 @@ func (x *Person) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Person.ProtoReflect.Descriptor instead.
 func (*Person) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{37}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Person) GetName() string {
@@ -3423,7 +3639,7 @@ type Reader struct {
 
 func (x *Reader) Reset() {
 	*x = Reader{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3435,7 +3651,7 @@ func (x *Reader) String() string {
 func (*Reader) ProtoMessage() {}
 
 func (x *Reader) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3448,7 +3664,7 @@ func (x *Reader) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reader.ProtoReflect.Descriptor instead.
 func (*Reader) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{38}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Reader) GetPerson() *Person {
@@ -3508,7 +3724,7 @@ type RoomSettings struct {
 
 func (x *RoomSettings) Reset() {
 	*x = RoomSettings{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3520,7 +3736,7 @@ func (x *RoomSettings) String() string {
 func (*RoomSettings) ProtoMessage() {}
 
 func (x *RoomSettings) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3533,7 +3749,7 @@ func (x *RoomSettings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomSettings.ProtoReflect.Descriptor instead.
 func (*RoomSettings) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{39}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *RoomSettings) GetNotify() string {
@@ -3620,7 +3836,7 @@ type Merge struct {
 
 func (x *Merge) Reset() {
 	*x = Merge{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3632,7 +3848,7 @@ func (x *Merge) String() string {
 func (*Merge) ProtoMessage() {}
 
 func (x *Merge) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3645,7 +3861,7 @@ func (x *Merge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merge.ProtoReflect.Descriptor instead.
 func (*Merge) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{40}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Merge) GetFromUnixMs() int64 {
@@ -3689,7 +3905,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3701,7 +3917,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3714,7 +3930,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{41}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Link) GetA() string {
@@ -3763,7 +3979,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3775,7 +3991,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3788,7 +4004,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{42}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Turn) GetTimeUnixMs() int64 {
@@ -3880,7 +4096,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3892,7 +4108,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3905,7 +4121,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{43}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Member) GetName() string {
@@ -4029,7 +4245,7 @@ type Peer struct {
 
 func (x *Peer) Reset() {
 	*x = Peer{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4041,7 +4257,7 @@ func (x *Peer) String() string {
 func (*Peer) ProtoMessage() {}
 
 func (x *Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4054,7 +4270,7 @@ func (x *Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peer.ProtoReflect.Descriptor instead.
 func (*Peer) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{44}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Peer) GetName() string {
@@ -4141,7 +4357,7 @@ type Relaying struct {
 
 func (x *Relaying) Reset() {
 	*x = Relaying{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4153,7 +4369,7 @@ func (x *Relaying) String() string {
 func (*Relaying) ProtoMessage() {}
 
 func (x *Relaying) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4166,7 +4382,7 @@ func (x *Relaying) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Relaying.ProtoReflect.Descriptor instead.
 func (*Relaying) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{45}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Relaying) GetPlaces() int64 {
@@ -4203,7 +4419,7 @@ type Replica struct {
 
 func (x *Replica) Reset() {
 	*x = Replica{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4215,7 +4431,7 @@ func (x *Replica) String() string {
 func (*Replica) ProtoMessage() {}
 
 func (x *Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4228,7 +4444,7 @@ func (x *Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replica.ProtoReflect.Descriptor instead.
 func (*Replica) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{46}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Replica) GetNodeId() string {
@@ -4301,7 +4517,7 @@ type RoomStatus struct {
 
 func (x *RoomStatus) Reset() {
 	*x = RoomStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4313,7 +4529,7 @@ func (x *RoomStatus) String() string {
 func (*RoomStatus) ProtoMessage() {}
 
 func (x *RoomStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4326,7 +4542,7 @@ func (x *RoomStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomStatus.ProtoReflect.Descriptor instead.
 func (*RoomStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{47}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *RoomStatus) GetName() string {
@@ -4500,7 +4716,7 @@ type JoinUserRequest struct {
 
 func (x *JoinUserRequest) Reset() {
 	*x = JoinUserRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4512,7 +4728,7 @@ func (x *JoinUserRequest) String() string {
 func (*JoinUserRequest) ProtoMessage() {}
 
 func (x *JoinUserRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4525,7 +4741,7 @@ func (x *JoinUserRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinUserRequest.ProtoReflect.Descriptor instead.
 func (*JoinUserRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{48}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *JoinUserRequest) GetRoom() string {
@@ -4550,7 +4766,7 @@ type JoinUserResponse struct {
 
 func (x *JoinUserResponse) Reset() {
 	*x = JoinUserResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4562,7 +4778,7 @@ func (x *JoinUserResponse) String() string {
 func (*JoinUserResponse) ProtoMessage() {}
 
 func (x *JoinUserResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4575,7 +4791,7 @@ func (x *JoinUserResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinUserResponse.ProtoReflect.Descriptor instead.
 func (*JoinUserResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{49}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{53}
 }
 
 type SendMessageRequest struct {
@@ -4614,7 +4830,7 @@ type SendMessageRequest struct {
 
 func (x *SendMessageRequest) Reset() {
 	*x = SendMessageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4626,7 +4842,7 @@ func (x *SendMessageRequest) String() string {
 func (*SendMessageRequest) ProtoMessage() {}
 
 func (x *SendMessageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4639,7 +4855,7 @@ func (x *SendMessageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessageRequest.ProtoReflect.Descriptor instead.
 func (*SendMessageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{50}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *SendMessageRequest) GetRoom() string {
@@ -4768,7 +4984,7 @@ type SendMessageResponse struct {
 
 func (x *SendMessageResponse) Reset() {
 	*x = SendMessageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4780,7 +4996,7 @@ func (x *SendMessageResponse) String() string {
 func (*SendMessageResponse) ProtoMessage() {}
 
 func (x *SendMessageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4793,7 +5009,7 @@ func (x *SendMessageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessageResponse.ProtoReflect.Descriptor instead.
 func (*SendMessageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{51}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *SendMessageResponse) GetId() string {
@@ -4833,7 +5049,7 @@ type SendMessagesRequest struct {
 
 func (x *SendMessagesRequest) Reset() {
 	*x = SendMessagesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4845,7 +5061,7 @@ func (x *SendMessagesRequest) String() string {
 func (*SendMessagesRequest) ProtoMessage() {}
 
 func (x *SendMessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4858,7 +5074,7 @@ func (x *SendMessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessagesRequest.ProtoReflect.Descriptor instead.
 func (*SendMessagesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{52}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *SendMessagesRequest) GetMessages() []*SendMessageRequest {
@@ -4878,7 +5094,7 @@ type SendMessagesResponse struct {
 
 func (x *SendMessagesResponse) Reset() {
 	*x = SendMessagesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4890,7 +5106,7 @@ func (x *SendMessagesResponse) String() string {
 func (*SendMessagesResponse) ProtoMessage() {}
 
 func (x *SendMessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4903,7 +5119,7 @@ func (x *SendMessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessagesResponse.ProtoReflect.Descriptor instead.
 func (*SendMessagesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{53}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *SendMessagesResponse) GetOutcomes() []*Outcome {
@@ -4924,7 +5140,7 @@ type SendStreamRequest struct {
 
 func (x *SendStreamRequest) Reset() {
 	*x = SendStreamRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4936,7 +5152,7 @@ func (x *SendStreamRequest) String() string {
 func (*SendStreamRequest) ProtoMessage() {}
 
 func (x *SendStreamRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4949,7 +5165,7 @@ func (x *SendStreamRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendStreamRequest.ProtoReflect.Descriptor instead.
 func (*SendStreamRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{54}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *SendStreamRequest) GetTag() uint64 {
@@ -4976,7 +5192,7 @@ type SendStreamResponse struct {
 
 func (x *SendStreamResponse) Reset() {
 	*x = SendStreamResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4988,7 +5204,7 @@ func (x *SendStreamResponse) String() string {
 func (*SendStreamResponse) ProtoMessage() {}
 
 func (x *SendStreamResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5001,7 +5217,7 @@ func (x *SendStreamResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendStreamResponse.ProtoReflect.Descriptor instead.
 func (*SendStreamResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{55}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *SendStreamResponse) GetTag() uint64 {
@@ -5029,7 +5245,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5041,7 +5257,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5054,7 +5270,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{56}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Outcome) GetSent() *SendMessageResponse {
@@ -5091,7 +5307,7 @@ type Cursor struct {
 
 func (x *Cursor) Reset() {
 	*x = Cursor{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5103,7 +5319,7 @@ func (x *Cursor) String() string {
 func (*Cursor) ProtoMessage() {}
 
 func (x *Cursor) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5116,7 +5332,7 @@ func (x *Cursor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cursor.ProtoReflect.Descriptor instead.
 func (*Cursor) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{57}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Cursor) GetArrival() uint64 {
@@ -5182,7 +5398,7 @@ type MessagesRequest struct {
 
 func (x *MessagesRequest) Reset() {
 	*x = MessagesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5194,7 +5410,7 @@ func (x *MessagesRequest) String() string {
 func (*MessagesRequest) ProtoMessage() {}
 
 func (x *MessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5207,7 +5423,7 @@ func (x *MessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessagesRequest.ProtoReflect.Descriptor instead.
 func (*MessagesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{58}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *MessagesRequest) GetRoom() string {
@@ -5270,7 +5486,7 @@ type Attached struct {
 
 func (x *Attached) Reset() {
 	*x = Attached{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5282,7 +5498,7 @@ func (x *Attached) String() string {
 func (*Attached) ProtoMessage() {}
 
 func (x *Attached) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5295,7 +5511,7 @@ func (x *Attached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attached.ProtoReflect.Descriptor instead.
 func (*Attached) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{59}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Attached) GetNodeId() string {
@@ -5355,7 +5571,7 @@ type CaughtUp struct {
 
 func (x *CaughtUp) Reset() {
 	*x = CaughtUp{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5367,7 +5583,7 @@ func (x *CaughtUp) String() string {
 func (*CaughtUp) ProtoMessage() {}
 
 func (x *CaughtUp) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5380,7 +5596,7 @@ func (x *CaughtUp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CaughtUp.ProtoReflect.Descriptor instead.
 func (*CaughtUp) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{60}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{64}
 }
 
 type MessagesResponse struct {
@@ -5398,7 +5614,7 @@ type MessagesResponse struct {
 
 func (x *MessagesResponse) Reset() {
 	*x = MessagesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5410,7 +5626,7 @@ func (x *MessagesResponse) String() string {
 func (*MessagesResponse) ProtoMessage() {}
 
 func (x *MessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5423,7 +5639,7 @@ func (x *MessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessagesResponse.ProtoReflect.Descriptor instead.
 func (*MessagesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{61}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *MessagesResponse) GetEvent() isMessagesResponse_Event {
@@ -5508,7 +5724,7 @@ type ConfirmReadRequest struct {
 
 func (x *ConfirmReadRequest) Reset() {
 	*x = ConfirmReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5520,7 +5736,7 @@ func (x *ConfirmReadRequest) String() string {
 func (*ConfirmReadRequest) ProtoMessage() {}
 
 func (x *ConfirmReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5533,7 +5749,7 @@ func (x *ConfirmReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReadRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{62}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *ConfirmReadRequest) GetRoom() string {
@@ -5565,7 +5781,7 @@ type ConfirmReadResponse struct {
 
 func (x *ConfirmReadResponse) Reset() {
 	*x = ConfirmReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5577,7 +5793,7 @@ func (x *ConfirmReadResponse) String() string {
 func (*ConfirmReadResponse) ProtoMessage() {}
 
 func (x *ConfirmReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5590,7 +5806,7 @@ func (x *ConfirmReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReadResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{63}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{67}
 }
 
 type LeaveUserRequest struct {
@@ -5603,7 +5819,7 @@ type LeaveUserRequest struct {
 
 func (x *LeaveUserRequest) Reset() {
 	*x = LeaveUserRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5615,7 +5831,7 @@ func (x *LeaveUserRequest) String() string {
 func (*LeaveUserRequest) ProtoMessage() {}
 
 func (x *LeaveUserRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5628,7 +5844,7 @@ func (x *LeaveUserRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveUserRequest.ProtoReflect.Descriptor instead.
 func (*LeaveUserRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{64}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *LeaveUserRequest) GetRoom() string {
@@ -5653,7 +5869,7 @@ type LeaveUserResponse struct {
 
 func (x *LeaveUserResponse) Reset() {
 	*x = LeaveUserResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5665,7 +5881,7 @@ func (x *LeaveUserResponse) String() string {
 func (*LeaveUserResponse) ProtoMessage() {}
 
 func (x *LeaveUserResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5678,7 +5894,7 @@ func (x *LeaveUserResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveUserResponse.ProtoReflect.Descriptor instead.
 func (*LeaveUserResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{65}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{69}
 }
 
 type HistoryRequest struct {
@@ -5698,7 +5914,7 @@ type HistoryRequest struct {
 
 func (x *HistoryRequest) Reset() {
 	*x = HistoryRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5710,7 +5926,7 @@ func (x *HistoryRequest) String() string {
 func (*HistoryRequest) ProtoMessage() {}
 
 func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5723,7 +5939,7 @@ func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
 func (*HistoryRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{66}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *HistoryRequest) GetRoom() string {
@@ -5773,7 +5989,7 @@ type HistoryResponse struct {
 
 func (x *HistoryResponse) Reset() {
 	*x = HistoryResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5785,7 +6001,7 @@ func (x *HistoryResponse) String() string {
 func (*HistoryResponse) ProtoMessage() {}
 
 func (x *HistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5798,7 +6014,7 @@ func (x *HistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryResponse.ProtoReflect.Descriptor instead.
 func (*HistoryResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{67}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *HistoryResponse) GetMessages() []*Message {
@@ -5827,7 +6043,7 @@ type ConfirmationsRequest struct {
 
 func (x *ConfirmationsRequest) Reset() {
 	*x = ConfirmationsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5839,7 +6055,7 @@ func (x *ConfirmationsRequest) String() string {
 func (*ConfirmationsRequest) ProtoMessage() {}
 
 func (x *ConfirmationsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5852,7 +6068,7 @@ func (x *ConfirmationsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmationsRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmationsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{68}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *ConfirmationsRequest) GetRoom() string {
@@ -5886,7 +6102,7 @@ type Confirmation struct {
 
 func (x *Confirmation) Reset() {
 	*x = Confirmation{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5898,7 +6114,7 @@ func (x *Confirmation) String() string {
 func (*Confirmation) ProtoMessage() {}
 
 func (x *Confirmation) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5911,7 +6127,7 @@ func (x *Confirmation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Confirmation.ProtoReflect.Descriptor instead.
 func (*Confirmation) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{69}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Confirmation) GetMessage() *Message {
@@ -5938,7 +6154,7 @@ type ConfirmationsResponse struct {
 
 func (x *ConfirmationsResponse) Reset() {
 	*x = ConfirmationsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5950,7 +6166,7 @@ func (x *ConfirmationsResponse) String() string {
 func (*ConfirmationsResponse) ProtoMessage() {}
 
 func (x *ConfirmationsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5963,7 +6179,7 @@ func (x *ConfirmationsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmationsResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmationsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{70}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ConfirmationsResponse) GetConfirmations() []*Confirmation {
@@ -5982,7 +6198,7 @@ type ReadersRequest struct {
 
 func (x *ReadersRequest) Reset() {
 	*x = ReadersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5994,7 +6210,7 @@ func (x *ReadersRequest) String() string {
 func (*ReadersRequest) ProtoMessage() {}
 
 func (x *ReadersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6007,7 +6223,7 @@ func (x *ReadersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadersRequest.ProtoReflect.Descriptor instead.
 func (*ReadersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{71}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ReadersRequest) GetRoom() string {
@@ -6026,7 +6242,7 @@ type ReadersResponse struct {
 
 func (x *ReadersResponse) Reset() {
 	*x = ReadersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6038,7 +6254,7 @@ func (x *ReadersResponse) String() string {
 func (*ReadersResponse) ProtoMessage() {}
 
 func (x *ReadersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6051,7 +6267,7 @@ func (x *ReadersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadersResponse.ProtoReflect.Descriptor instead.
 func (*ReadersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{72}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ReadersResponse) GetReaders() []*Reader {
@@ -6074,7 +6290,7 @@ type Parent struct {
 
 func (x *Parent) Reset() {
 	*x = Parent{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6086,7 +6302,7 @@ func (x *Parent) String() string {
 func (*Parent) ProtoMessage() {}
 
 func (x *Parent) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6099,7 +6315,7 @@ func (x *Parent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Parent.ProtoReflect.Descriptor instead.
 func (*Parent) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{73}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Parent) GetId() string {
@@ -6132,7 +6348,7 @@ type PinsRequest struct {
 
 func (x *PinsRequest) Reset() {
 	*x = PinsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6144,7 +6360,7 @@ func (x *PinsRequest) String() string {
 func (*PinsRequest) ProtoMessage() {}
 
 func (x *PinsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6157,7 +6373,7 @@ func (x *PinsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PinsRequest.ProtoReflect.Descriptor instead.
 func (*PinsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{74}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *PinsRequest) GetRoom() string {
@@ -6176,7 +6392,7 @@ type PinsResponse struct {
 
 func (x *PinsResponse) Reset() {
 	*x = PinsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6188,7 +6404,7 @@ func (x *PinsResponse) String() string {
 func (*PinsResponse) ProtoMessage() {}
 
 func (x *PinsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6201,7 +6417,7 @@ func (x *PinsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PinsResponse.ProtoReflect.Descriptor instead.
 func (*PinsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{75}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *PinsResponse) GetMessages() []*Message {
@@ -6222,7 +6438,7 @@ type HideRequest struct {
 
 func (x *HideRequest) Reset() {
 	*x = HideRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6234,7 +6450,7 @@ func (x *HideRequest) String() string {
 func (*HideRequest) ProtoMessage() {}
 
 func (x *HideRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6247,7 +6463,7 @@ func (x *HideRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HideRequest.ProtoReflect.Descriptor instead.
 func (*HideRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{76}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *HideRequest) GetRoom() string {
@@ -6272,7 +6488,7 @@ type HideResponse struct {
 
 func (x *HideResponse) Reset() {
 	*x = HideResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6284,7 +6500,7 @@ func (x *HideResponse) String() string {
 func (*HideResponse) ProtoMessage() {}
 
 func (x *HideResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6297,7 +6513,7 @@ func (x *HideResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HideResponse.ProtoReflect.Descriptor instead.
 func (*HideResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{77}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{81}
 }
 
 type InfoRequest struct {
@@ -6310,7 +6526,7 @@ type InfoRequest struct {
 
 func (x *InfoRequest) Reset() {
 	*x = InfoRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6322,7 +6538,7 @@ func (x *InfoRequest) String() string {
 func (*InfoRequest) ProtoMessage() {}
 
 func (x *InfoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6335,7 +6551,7 @@ func (x *InfoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InfoRequest.ProtoReflect.Descriptor instead.
 func (*InfoRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{78}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *InfoRequest) GetRoom() string {
@@ -6375,7 +6591,7 @@ type InfoResponse struct {
 
 func (x *InfoResponse) Reset() {
 	*x = InfoResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6387,7 +6603,7 @@ func (x *InfoResponse) String() string {
 func (*InfoResponse) ProtoMessage() {}
 
 func (x *InfoResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6400,7 +6616,7 @@ func (x *InfoResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InfoResponse.ProtoReflect.Descriptor instead.
 func (*InfoResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{79}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *InfoResponse) GetMessage() *Message {
@@ -6490,7 +6706,7 @@ type RenameRoomRequest struct {
 
 func (x *RenameRoomRequest) Reset() {
 	*x = RenameRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6502,7 +6718,7 @@ func (x *RenameRoomRequest) String() string {
 func (*RenameRoomRequest) ProtoMessage() {}
 
 func (x *RenameRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6515,7 +6731,7 @@ func (x *RenameRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameRoomRequest.ProtoReflect.Descriptor instead.
 func (*RenameRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{80}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *RenameRoomRequest) GetRoom() string {
@@ -6540,7 +6756,7 @@ type RenameRoomResponse struct {
 
 func (x *RenameRoomResponse) Reset() {
 	*x = RenameRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6552,7 +6768,7 @@ func (x *RenameRoomResponse) String() string {
 func (*RenameRoomResponse) ProtoMessage() {}
 
 func (x *RenameRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6565,7 +6781,7 @@ func (x *RenameRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameRoomResponse.ProtoReflect.Descriptor instead.
 func (*RenameRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{81}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{85}
 }
 
 type SetRoomSettingsRequest struct {
@@ -6578,7 +6794,7 @@ type SetRoomSettingsRequest struct {
 
 func (x *SetRoomSettingsRequest) Reset() {
 	*x = SetRoomSettingsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6590,7 +6806,7 @@ func (x *SetRoomSettingsRequest) String() string {
 func (*SetRoomSettingsRequest) ProtoMessage() {}
 
 func (x *SetRoomSettingsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6603,7 +6819,7 @@ func (x *SetRoomSettingsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomSettingsRequest.ProtoReflect.Descriptor instead.
 func (*SetRoomSettingsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{82}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *SetRoomSettingsRequest) GetRoom() string {
@@ -6628,7 +6844,7 @@ type SetRoomSettingsResponse struct {
 
 func (x *SetRoomSettingsResponse) Reset() {
 	*x = SetRoomSettingsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6640,7 +6856,7 @@ func (x *SetRoomSettingsResponse) String() string {
 func (*SetRoomSettingsResponse) ProtoMessage() {}
 
 func (x *SetRoomSettingsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6653,7 +6869,7 @@ func (x *SetRoomSettingsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomSettingsResponse.ProtoReflect.Descriptor instead.
 func (*SetRoomSettingsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{83}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{87}
 }
 
 type TypingRequest struct {
@@ -6665,7 +6881,7 @@ type TypingRequest struct {
 
 func (x *TypingRequest) Reset() {
 	*x = TypingRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6677,7 +6893,7 @@ func (x *TypingRequest) String() string {
 func (*TypingRequest) ProtoMessage() {}
 
 func (x *TypingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6690,7 +6906,7 @@ func (x *TypingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypingRequest.ProtoReflect.Descriptor instead.
 func (*TypingRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{84}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *TypingRequest) GetRoom() string {
@@ -6708,7 +6924,7 @@ type TypingResponse struct {
 
 func (x *TypingResponse) Reset() {
 	*x = TypingResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6720,7 +6936,7 @@ func (x *TypingResponse) String() string {
 func (*TypingResponse) ProtoMessage() {}
 
 func (x *TypingResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6733,7 +6949,7 @@ func (x *TypingResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypingResponse.ProtoReflect.Descriptor instead.
 func (*TypingResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{85}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{89}
 }
 
 type NearbyRoom struct {
@@ -6751,7 +6967,7 @@ type NearbyRoom struct {
 
 func (x *NearbyRoom) Reset() {
 	*x = NearbyRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6763,7 +6979,7 @@ func (x *NearbyRoom) String() string {
 func (*NearbyRoom) ProtoMessage() {}
 
 func (x *NearbyRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6776,7 +6992,7 @@ func (x *NearbyRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearbyRoom.ProtoReflect.Descriptor instead.
 func (*NearbyRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{86}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *NearbyRoom) GetRoom() string {
@@ -6822,7 +7038,7 @@ type NearbyRequest struct {
 
 func (x *NearbyRequest) Reset() {
 	*x = NearbyRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6834,7 +7050,7 @@ func (x *NearbyRequest) String() string {
 func (*NearbyRequest) ProtoMessage() {}
 
 func (x *NearbyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6847,7 +7063,7 @@ func (x *NearbyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearbyRequest.ProtoReflect.Descriptor instead.
 func (*NearbyRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{87}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{91}
 }
 
 type NearbyResponse struct {
@@ -6859,7 +7075,7 @@ type NearbyResponse struct {
 
 func (x *NearbyResponse) Reset() {
 	*x = NearbyResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6871,7 +7087,7 @@ func (x *NearbyResponse) String() string {
 func (*NearbyResponse) ProtoMessage() {}
 
 func (x *NearbyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6884,7 +7100,7 @@ func (x *NearbyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearbyResponse.ProtoReflect.Descriptor instead.
 func (*NearbyResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{88}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *NearbyResponse) GetRooms() []*NearbyRoom {
@@ -6918,7 +7134,7 @@ type SearchRequest struct {
 
 func (x *SearchRequest) Reset() {
 	*x = SearchRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6930,7 +7146,7 @@ func (x *SearchRequest) String() string {
 func (*SearchRequest) ProtoMessage() {}
 
 func (x *SearchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6943,7 +7159,7 @@ func (x *SearchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchRequest.ProtoReflect.Descriptor instead.
 func (*SearchRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{89}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *SearchRequest) GetText() string {
@@ -7018,7 +7234,7 @@ type SearchResponse struct {
 
 func (x *SearchResponse) Reset() {
 	*x = SearchResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7030,7 +7246,7 @@ func (x *SearchResponse) String() string {
 func (*SearchResponse) ProtoMessage() {}
 
 func (x *SearchResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7043,7 +7259,7 @@ func (x *SearchResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchResponse.ProtoReflect.Descriptor instead.
 func (*SearchResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{90}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *SearchResponse) GetMessages() []*Message {
@@ -7066,7 +7282,7 @@ type CompareRequest struct {
 
 func (x *CompareRequest) Reset() {
 	*x = CompareRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7078,7 +7294,7 @@ func (x *CompareRequest) String() string {
 func (*CompareRequest) ProtoMessage() {}
 
 func (x *CompareRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7091,7 +7307,7 @@ func (x *CompareRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CompareRequest.ProtoReflect.Descriptor instead.
 func (*CompareRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{91}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *CompareRequest) GetRoom() string {
@@ -7126,7 +7342,7 @@ type CompareResponse struct {
 
 func (x *CompareResponse) Reset() {
 	*x = CompareResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7138,7 +7354,7 @@ func (x *CompareResponse) String() string {
 func (*CompareResponse) ProtoMessage() {}
 
 func (x *CompareResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7151,7 +7367,7 @@ func (x *CompareResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CompareResponse.ProtoReflect.Descriptor instead.
 func (*CompareResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{92}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *CompareResponse) GetPerson() *Person {
@@ -7181,7 +7397,7 @@ type SetBlockedRequest struct {
 
 func (x *SetBlockedRequest) Reset() {
 	*x = SetBlockedRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7193,7 +7409,7 @@ func (x *SetBlockedRequest) String() string {
 func (*SetBlockedRequest) ProtoMessage() {}
 
 func (x *SetBlockedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7206,7 +7422,7 @@ func (x *SetBlockedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetBlockedRequest.ProtoReflect.Descriptor instead.
 func (*SetBlockedRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{93}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *SetBlockedRequest) GetRoom() string {
@@ -7238,7 +7454,7 @@ type SetBlockedResponse struct {
 
 func (x *SetBlockedResponse) Reset() {
 	*x = SetBlockedResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7250,7 +7466,7 @@ func (x *SetBlockedResponse) String() string {
 func (*SetBlockedResponse) ProtoMessage() {}
 
 func (x *SetBlockedResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7263,7 +7479,7 @@ func (x *SetBlockedResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetBlockedResponse.ProtoReflect.Descriptor instead.
 func (*SetBlockedResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{94}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{98}
 }
 
 type OpenDirectRequest struct {
@@ -7280,7 +7496,7 @@ type OpenDirectRequest struct {
 
 func (x *OpenDirectRequest) Reset() {
 	*x = OpenDirectRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7292,7 +7508,7 @@ func (x *OpenDirectRequest) String() string {
 func (*OpenDirectRequest) ProtoMessage() {}
 
 func (x *OpenDirectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7305,7 +7521,7 @@ func (x *OpenDirectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenDirectRequest.ProtoReflect.Descriptor instead.
 func (*OpenDirectRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{95}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *OpenDirectRequest) GetRoom() string {
@@ -7338,7 +7554,7 @@ type OpenDirectResponse struct {
 
 func (x *OpenDirectResponse) Reset() {
 	*x = OpenDirectResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7350,7 +7566,7 @@ func (x *OpenDirectResponse) String() string {
 func (*OpenDirectResponse) ProtoMessage() {}
 
 func (x *OpenDirectResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7363,7 +7579,7 @@ func (x *OpenDirectResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenDirectResponse.ProtoReflect.Descriptor instead.
 func (*OpenDirectResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{96}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *OpenDirectResponse) GetRoom() *RoomInfo {
@@ -7383,7 +7599,7 @@ type AnswerRequestRequest struct {
 
 func (x *AnswerRequestRequest) Reset() {
 	*x = AnswerRequestRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7395,7 +7611,7 @@ func (x *AnswerRequestRequest) String() string {
 func (*AnswerRequestRequest) ProtoMessage() {}
 
 func (x *AnswerRequestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7408,7 +7624,7 @@ func (x *AnswerRequestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnswerRequestRequest.ProtoReflect.Descriptor instead.
 func (*AnswerRequestRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{97}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *AnswerRequestRequest) GetRoom() string {
@@ -7433,7 +7649,7 @@ type AnswerRequestResponse struct {
 
 func (x *AnswerRequestResponse) Reset() {
 	*x = AnswerRequestResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7445,7 +7661,7 @@ func (x *AnswerRequestResponse) String() string {
 func (*AnswerRequestResponse) ProtoMessage() {}
 
 func (x *AnswerRequestResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7458,7 +7674,7 @@ func (x *AnswerRequestResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnswerRequestResponse.ProtoReflect.Descriptor instead.
 func (*AnswerRequestResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{98}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{102}
 }
 
 type SetVerifiedRequest struct {
@@ -7473,7 +7689,7 @@ type SetVerifiedRequest struct {
 
 func (x *SetVerifiedRequest) Reset() {
 	*x = SetVerifiedRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7485,7 +7701,7 @@ func (x *SetVerifiedRequest) String() string {
 func (*SetVerifiedRequest) ProtoMessage() {}
 
 func (x *SetVerifiedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7498,7 +7714,7 @@ func (x *SetVerifiedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetVerifiedRequest.ProtoReflect.Descriptor instead.
 func (*SetVerifiedRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{99}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *SetVerifiedRequest) GetRoom() string {
@@ -7530,7 +7746,7 @@ type SetVerifiedResponse struct {
 
 func (x *SetVerifiedResponse) Reset() {
 	*x = SetVerifiedResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7542,7 +7758,7 @@ func (x *SetVerifiedResponse) String() string {
 func (*SetVerifiedResponse) ProtoMessage() {}
 
 func (x *SetVerifiedResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7555,7 +7771,7 @@ func (x *SetVerifiedResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetVerifiedResponse.ProtoReflect.Descriptor instead.
 func (*SetVerifiedResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{100}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{104}
 }
 
 type MembersRequest struct {
@@ -7567,7 +7783,7 @@ type MembersRequest struct {
 
 func (x *MembersRequest) Reset() {
 	*x = MembersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7579,7 +7795,7 @@ func (x *MembersRequest) String() string {
 func (*MembersRequest) ProtoMessage() {}
 
 func (x *MembersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7592,7 +7808,7 @@ func (x *MembersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersRequest.ProtoReflect.Descriptor instead.
 func (*MembersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{101}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *MembersRequest) GetRoom() string {
@@ -7611,7 +7827,7 @@ type MembersResponse struct {
 
 func (x *MembersResponse) Reset() {
 	*x = MembersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7623,7 +7839,7 @@ func (x *MembersResponse) String() string {
 func (*MembersResponse) ProtoMessage() {}
 
 func (x *MembersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7636,7 +7852,7 @@ func (x *MembersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersResponse.ProtoReflect.Descriptor instead.
 func (*MembersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{102}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *MembersResponse) GetMembers() []*Member {
@@ -7654,7 +7870,7 @@ type RoomsRequest struct {
 
 func (x *RoomsRequest) Reset() {
 	*x = RoomsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7666,7 +7882,7 @@ func (x *RoomsRequest) String() string {
 func (*RoomsRequest) ProtoMessage() {}
 
 func (x *RoomsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7679,7 +7895,7 @@ func (x *RoomsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomsRequest.ProtoReflect.Descriptor instead.
 func (*RoomsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{103}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
 }
 
 type RoomsResponse struct {
@@ -7691,7 +7907,7 @@ type RoomsResponse struct {
 
 func (x *RoomsResponse) Reset() {
 	*x = RoomsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7703,7 +7919,7 @@ func (x *RoomsResponse) String() string {
 func (*RoomsResponse) ProtoMessage() {}
 
 func (x *RoomsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7716,7 +7932,7 @@ func (x *RoomsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomsResponse.ProtoReflect.Descriptor instead.
 func (*RoomsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{104}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *RoomsResponse) GetRooms() []*RoomInfo {
@@ -7735,7 +7951,7 @@ type RoomRequest struct {
 
 func (x *RoomRequest) Reset() {
 	*x = RoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7747,7 +7963,7 @@ func (x *RoomRequest) String() string {
 func (*RoomRequest) ProtoMessage() {}
 
 func (x *RoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7760,7 +7976,7 @@ func (x *RoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomRequest.ProtoReflect.Descriptor instead.
 func (*RoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *RoomRequest) GetRoom() string {
@@ -7779,7 +7995,7 @@ type RoomResponse struct {
 
 func (x *RoomResponse) Reset() {
 	*x = RoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7791,7 +8007,7 @@ func (x *RoomResponse) String() string {
 func (*RoomResponse) ProtoMessage() {}
 
 func (x *RoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7804,7 +8020,7 @@ func (x *RoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomResponse.ProtoReflect.Descriptor instead.
 func (*RoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *RoomResponse) GetRoom() *RoomInfo {
@@ -7825,7 +8041,7 @@ type CreateRoomRequest struct {
 
 func (x *CreateRoomRequest) Reset() {
 	*x = CreateRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7837,7 +8053,7 @@ func (x *CreateRoomRequest) String() string {
 func (*CreateRoomRequest) ProtoMessage() {}
 
 func (x *CreateRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7850,7 +8066,7 @@ func (x *CreateRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateRoomRequest.ProtoReflect.Descriptor instead.
 func (*CreateRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *CreateRoomRequest) GetName() string {
@@ -7876,7 +8092,7 @@ type CreateRoomResponse struct {
 
 func (x *CreateRoomResponse) Reset() {
 	*x = CreateRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7888,7 +8104,7 @@ func (x *CreateRoomResponse) String() string {
 func (*CreateRoomResponse) ProtoMessage() {}
 
 func (x *CreateRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7901,7 +8117,7 @@ func (x *CreateRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateRoomResponse.ProtoReflect.Descriptor instead.
 func (*CreateRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *CreateRoomResponse) GetRoom() *RoomInfo {
@@ -7920,7 +8136,7 @@ type JoinRoomRequest struct {
 
 func (x *JoinRoomRequest) Reset() {
 	*x = JoinRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7932,7 +8148,7 @@ func (x *JoinRoomRequest) String() string {
 func (*JoinRoomRequest) ProtoMessage() {}
 
 func (x *JoinRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7945,7 +8161,7 @@ func (x *JoinRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRoomRequest.ProtoReflect.Descriptor instead.
 func (*JoinRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *JoinRoomRequest) GetInvite() string {
@@ -7964,7 +8180,7 @@ type JoinRoomResponse struct {
 
 func (x *JoinRoomResponse) Reset() {
 	*x = JoinRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7976,7 +8192,7 @@ func (x *JoinRoomResponse) String() string {
 func (*JoinRoomResponse) ProtoMessage() {}
 
 func (x *JoinRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7989,7 +8205,7 @@ func (x *JoinRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRoomResponse.ProtoReflect.Descriptor instead.
 func (*JoinRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *JoinRoomResponse) GetRoom() *RoomInfo {
@@ -8008,7 +8224,7 @@ type LeaveRoomRequest struct {
 
 func (x *LeaveRoomRequest) Reset() {
 	*x = LeaveRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8020,7 +8236,7 @@ func (x *LeaveRoomRequest) String() string {
 func (*LeaveRoomRequest) ProtoMessage() {}
 
 func (x *LeaveRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8033,7 +8249,7 @@ func (x *LeaveRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoomRequest.ProtoReflect.Descriptor instead.
 func (*LeaveRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *LeaveRoomRequest) GetRoom() string {
@@ -8051,7 +8267,7 @@ type LeaveRoomResponse struct {
 
 func (x *LeaveRoomResponse) Reset() {
 	*x = LeaveRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8063,7 +8279,7 @@ func (x *LeaveRoomResponse) String() string {
 func (*LeaveRoomResponse) ProtoMessage() {}
 
 func (x *LeaveRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8076,7 +8292,7 @@ func (x *LeaveRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoomResponse.ProtoReflect.Descriptor instead.
 func (*LeaveRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
 }
 
 type RemoveMemberRequest struct {
@@ -8089,7 +8305,7 @@ type RemoveMemberRequest struct {
 
 func (x *RemoveMemberRequest) Reset() {
 	*x = RemoveMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8101,7 +8317,7 @@ func (x *RemoveMemberRequest) String() string {
 func (*RemoveMemberRequest) ProtoMessage() {}
 
 func (x *RemoveMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8114,7 +8330,7 @@ func (x *RemoveMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMemberRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *RemoveMemberRequest) GetRoom() string {
@@ -8139,7 +8355,7 @@ type RemoveMemberResponse struct {
 
 func (x *RemoveMemberResponse) Reset() {
 	*x = RemoveMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8151,7 +8367,7 @@ func (x *RemoveMemberResponse) String() string {
 func (*RemoveMemberResponse) ProtoMessage() {}
 
 func (x *RemoveMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8164,7 +8380,7 @@ func (x *RemoveMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMemberResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
 }
 
 type PromoteMemberRequest struct {
@@ -8177,7 +8393,7 @@ type PromoteMemberRequest struct {
 
 func (x *PromoteMemberRequest) Reset() {
 	*x = PromoteMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8189,7 +8405,7 @@ func (x *PromoteMemberRequest) String() string {
 func (*PromoteMemberRequest) ProtoMessage() {}
 
 func (x *PromoteMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8202,7 +8418,7 @@ func (x *PromoteMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteMemberRequest.ProtoReflect.Descriptor instead.
 func (*PromoteMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *PromoteMemberRequest) GetRoom() string {
@@ -8227,7 +8443,7 @@ type PromoteMemberResponse struct {
 
 func (x *PromoteMemberResponse) Reset() {
 	*x = PromoteMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8239,7 +8455,7 @@ func (x *PromoteMemberResponse) String() string {
 func (*PromoteMemberResponse) ProtoMessage() {}
 
 func (x *PromoteMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8252,7 +8468,7 @@ func (x *PromoteMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteMemberResponse.ProtoReflect.Descriptor instead.
 func (*PromoteMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
 }
 
 type DemoteMemberRequest struct {
@@ -8265,7 +8481,7 @@ type DemoteMemberRequest struct {
 
 func (x *DemoteMemberRequest) Reset() {
 	*x = DemoteMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8277,7 +8493,7 @@ func (x *DemoteMemberRequest) String() string {
 func (*DemoteMemberRequest) ProtoMessage() {}
 
 func (x *DemoteMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8290,7 +8506,7 @@ func (x *DemoteMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteMemberRequest.ProtoReflect.Descriptor instead.
 func (*DemoteMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *DemoteMemberRequest) GetRoom() string {
@@ -8315,7 +8531,7 @@ type DemoteMemberResponse struct {
 
 func (x *DemoteMemberResponse) Reset() {
 	*x = DemoteMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8327,7 +8543,7 @@ func (x *DemoteMemberResponse) String() string {
 func (*DemoteMemberResponse) ProtoMessage() {}
 
 func (x *DemoteMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8340,7 +8556,7 @@ func (x *DemoteMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteMemberResponse.ProtoReflect.Descriptor instead.
 func (*DemoteMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
 }
 
 type AcceptNewcomerRequest struct {
@@ -8353,7 +8569,7 @@ type AcceptNewcomerRequest struct {
 
 func (x *AcceptNewcomerRequest) Reset() {
 	*x = AcceptNewcomerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8365,7 +8581,7 @@ func (x *AcceptNewcomerRequest) String() string {
 func (*AcceptNewcomerRequest) ProtoMessage() {}
 
 func (x *AcceptNewcomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8378,7 +8594,7 @@ func (x *AcceptNewcomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptNewcomerRequest.ProtoReflect.Descriptor instead.
 func (*AcceptNewcomerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *AcceptNewcomerRequest) GetRoom() string {
@@ -8403,7 +8619,7 @@ type AcceptNewcomerResponse struct {
 
 func (x *AcceptNewcomerResponse) Reset() {
 	*x = AcceptNewcomerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8415,7 +8631,7 @@ func (x *AcceptNewcomerResponse) String() string {
 func (*AcceptNewcomerResponse) ProtoMessage() {}
 
 func (x *AcceptNewcomerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8428,7 +8644,7 @@ func (x *AcceptNewcomerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptNewcomerResponse.ProtoReflect.Descriptor instead.
 func (*AcceptNewcomerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
 }
 
 type RefuseNewcomerRequest struct {
@@ -8441,7 +8657,7 @@ type RefuseNewcomerRequest struct {
 
 func (x *RefuseNewcomerRequest) Reset() {
 	*x = RefuseNewcomerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8453,7 +8669,7 @@ func (x *RefuseNewcomerRequest) String() string {
 func (*RefuseNewcomerRequest) ProtoMessage() {}
 
 func (x *RefuseNewcomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8466,7 +8682,7 @@ func (x *RefuseNewcomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseNewcomerRequest.ProtoReflect.Descriptor instead.
 func (*RefuseNewcomerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *RefuseNewcomerRequest) GetRoom() string {
@@ -8491,7 +8707,7 @@ type RefuseNewcomerResponse struct {
 
 func (x *RefuseNewcomerResponse) Reset() {
 	*x = RefuseNewcomerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8503,7 +8719,7 @@ func (x *RefuseNewcomerResponse) String() string {
 func (*RefuseNewcomerResponse) ProtoMessage() {}
 
 func (x *RefuseNewcomerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8516,7 +8732,7 @@ func (x *RefuseNewcomerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseNewcomerResponse.ProtoReflect.Descriptor instead.
 func (*RefuseNewcomerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
 }
 
 type SetRuleRequest struct {
@@ -8530,7 +8746,7 @@ type SetRuleRequest struct {
 
 func (x *SetRuleRequest) Reset() {
 	*x = SetRuleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8542,7 +8758,7 @@ func (x *SetRuleRequest) String() string {
 func (*SetRuleRequest) ProtoMessage() {}
 
 func (x *SetRuleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8555,7 +8771,7 @@ func (x *SetRuleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRuleRequest.ProtoReflect.Descriptor instead.
 func (*SetRuleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *SetRuleRequest) GetRoom() string {
@@ -8587,7 +8803,7 @@ type SetRuleResponse struct {
 
 func (x *SetRuleResponse) Reset() {
 	*x = SetRuleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8599,7 +8815,7 @@ func (x *SetRuleResponse) String() string {
 func (*SetRuleResponse) ProtoMessage() {}
 
 func (x *SetRuleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8612,7 +8828,7 @@ func (x *SetRuleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRuleResponse.ProtoReflect.Descriptor instead.
 func (*SetRuleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
 }
 
 type SetRoomDescriptionRequest struct {
@@ -8625,7 +8841,7 @@ type SetRoomDescriptionRequest struct {
 
 func (x *SetRoomDescriptionRequest) Reset() {
 	*x = SetRoomDescriptionRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8637,7 +8853,7 @@ func (x *SetRoomDescriptionRequest) String() string {
 func (*SetRoomDescriptionRequest) ProtoMessage() {}
 
 func (x *SetRoomDescriptionRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8650,7 +8866,7 @@ func (x *SetRoomDescriptionRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomDescriptionRequest.ProtoReflect.Descriptor instead.
 func (*SetRoomDescriptionRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *SetRoomDescriptionRequest) GetRoom() string {
@@ -8675,7 +8891,7 @@ type SetRoomDescriptionResponse struct {
 
 func (x *SetRoomDescriptionResponse) Reset() {
 	*x = SetRoomDescriptionResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8687,7 +8903,7 @@ func (x *SetRoomDescriptionResponse) String() string {
 func (*SetRoomDescriptionResponse) ProtoMessage() {}
 
 func (x *SetRoomDescriptionResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8700,7 +8916,7 @@ func (x *SetRoomDescriptionResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomDescriptionResponse.ProtoReflect.Descriptor instead.
 func (*SetRoomDescriptionResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
 }
 
 type SetRoomPictureRequest struct {
@@ -8713,7 +8929,7 @@ type SetRoomPictureRequest struct {
 
 func (x *SetRoomPictureRequest) Reset() {
 	*x = SetRoomPictureRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8725,7 +8941,7 @@ func (x *SetRoomPictureRequest) String() string {
 func (*SetRoomPictureRequest) ProtoMessage() {}
 
 func (x *SetRoomPictureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8738,7 +8954,7 @@ func (x *SetRoomPictureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomPictureRequest.ProtoReflect.Descriptor instead.
 func (*SetRoomPictureRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *SetRoomPictureRequest) GetRoom() string {
@@ -8763,7 +8979,7 @@ type SetRoomPictureResponse struct {
 
 func (x *SetRoomPictureResponse) Reset() {
 	*x = SetRoomPictureResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8775,7 +8991,7 @@ func (x *SetRoomPictureResponse) String() string {
 func (*SetRoomPictureResponse) ProtoMessage() {}
 
 func (x *SetRoomPictureResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8788,7 +9004,7 @@ func (x *SetRoomPictureResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomPictureResponse.ProtoReflect.Descriptor instead.
 func (*SetRoomPictureResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
 }
 
 type SetTimerRequest struct {
@@ -8801,7 +9017,7 @@ type SetTimerRequest struct {
 
 func (x *SetTimerRequest) Reset() {
 	*x = SetTimerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8813,7 +9029,7 @@ func (x *SetTimerRequest) String() string {
 func (*SetTimerRequest) ProtoMessage() {}
 
 func (x *SetTimerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8826,7 +9042,7 @@ func (x *SetTimerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetTimerRequest.ProtoReflect.Descriptor instead.
 func (*SetTimerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *SetTimerRequest) GetRoom() string {
@@ -8851,7 +9067,7 @@ type SetTimerResponse struct {
 
 func (x *SetTimerResponse) Reset() {
 	*x = SetTimerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8863,7 +9079,7 @@ func (x *SetTimerResponse) String() string {
 func (*SetTimerResponse) ProtoMessage() {}
 
 func (x *SetTimerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8876,7 +9092,7 @@ func (x *SetTimerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetTimerResponse.ProtoReflect.Descriptor instead.
 func (*SetTimerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
 }
 
 type SetInternetRequest struct {
@@ -8888,7 +9104,7 @@ type SetInternetRequest struct {
 
 func (x *SetInternetRequest) Reset() {
 	*x = SetInternetRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8900,7 +9116,7 @@ func (x *SetInternetRequest) String() string {
 func (*SetInternetRequest) ProtoMessage() {}
 
 func (x *SetInternetRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8913,7 +9129,7 @@ func (x *SetInternetRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetInternetRequest.ProtoReflect.Descriptor instead.
 func (*SetInternetRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *SetInternetRequest) GetOn() bool {
@@ -8931,7 +9147,7 @@ type SetInternetResponse struct {
 
 func (x *SetInternetResponse) Reset() {
 	*x = SetInternetResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8943,7 +9159,7 @@ func (x *SetInternetResponse) String() string {
 func (*SetInternetResponse) ProtoMessage() {}
 
 func (x *SetInternetResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8956,7 +9172,7 @@ func (x *SetInternetResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetInternetResponse.ProtoReflect.Descriptor instead.
 func (*SetInternetResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
 }
 
 type LinkReachRequest struct {
@@ -8968,7 +9184,7 @@ type LinkReachRequest struct {
 
 func (x *LinkReachRequest) Reset() {
 	*x = LinkReachRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8980,7 +9196,7 @@ func (x *LinkReachRequest) String() string {
 func (*LinkReachRequest) ProtoMessage() {}
 
 func (x *LinkReachRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8993,7 +9209,7 @@ func (x *LinkReachRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkReachRequest.ProtoReflect.Descriptor instead.
 func (*LinkReachRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *LinkReachRequest) GetLink() string {
@@ -9015,7 +9231,7 @@ type LinkReachResponse struct {
 
 func (x *LinkReachResponse) Reset() {
 	*x = LinkReachResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9027,7 +9243,7 @@ func (x *LinkReachResponse) String() string {
 func (*LinkReachResponse) ProtoMessage() {}
 
 func (x *LinkReachResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9040,7 +9256,7 @@ func (x *LinkReachResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkReachResponse.ProtoReflect.Descriptor instead.
 func (*LinkReachResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *LinkReachResponse) GetScope() string {
@@ -9066,7 +9282,7 @@ type IgnoringTimerRequest struct {
 
 func (x *IgnoringTimerRequest) Reset() {
 	*x = IgnoringTimerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9078,7 +9294,7 @@ func (x *IgnoringTimerRequest) String() string {
 func (*IgnoringTimerRequest) ProtoMessage() {}
 
 func (x *IgnoringTimerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9091,7 +9307,7 @@ func (x *IgnoringTimerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IgnoringTimerRequest.ProtoReflect.Descriptor instead.
 func (*IgnoringTimerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *IgnoringTimerRequest) GetRoom() string {
@@ -9110,7 +9326,7 @@ type IgnoringTimerResponse struct {
 
 func (x *IgnoringTimerResponse) Reset() {
 	*x = IgnoringTimerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9122,7 +9338,7 @@ func (x *IgnoringTimerResponse) String() string {
 func (*IgnoringTimerResponse) ProtoMessage() {}
 
 func (x *IgnoringTimerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9135,7 +9351,7 @@ func (x *IgnoringTimerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IgnoringTimerResponse.ProtoReflect.Descriptor instead.
 func (*IgnoringTimerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *IgnoringTimerResponse) GetMembers() []string {
@@ -9155,7 +9371,7 @@ type SwitchRoomRequest struct {
 
 func (x *SwitchRoomRequest) Reset() {
 	*x = SwitchRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9167,7 +9383,7 @@ func (x *SwitchRoomRequest) String() string {
 func (*SwitchRoomRequest) ProtoMessage() {}
 
 func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9180,7 +9396,7 @@ func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomRequest.ProtoReflect.Descriptor instead.
 func (*SwitchRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *SwitchRoomRequest) GetRoom() string {
@@ -9205,7 +9421,7 @@ type SwitchRoomResponse struct {
 
 func (x *SwitchRoomResponse) Reset() {
 	*x = SwitchRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9217,7 +9433,7 @@ func (x *SwitchRoomResponse) String() string {
 func (*SwitchRoomResponse) ProtoMessage() {}
 
 func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9230,7 +9446,7 @@ func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomResponse.ProtoReflect.Descriptor instead.
 func (*SwitchRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{142}
 }
 
 type RecoverRoomRequest struct {
@@ -9242,7 +9458,7 @@ type RecoverRoomRequest struct {
 
 func (x *RecoverRoomRequest) Reset() {
 	*x = RecoverRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9254,7 +9470,7 @@ func (x *RecoverRoomRequest) String() string {
 func (*RecoverRoomRequest) ProtoMessage() {}
 
 func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9267,7 +9483,7 @@ func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomRequest.ProtoReflect.Descriptor instead.
 func (*RecoverRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *RecoverRoomRequest) GetRoom() string {
@@ -9285,7 +9501,7 @@ type RecoverRoomResponse struct {
 
 func (x *RecoverRoomResponse) Reset() {
 	*x = RecoverRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9297,7 +9513,7 @@ func (x *RecoverRoomResponse) String() string {
 func (*RecoverRoomResponse) ProtoMessage() {}
 
 func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9310,7 +9526,7 @@ func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomResponse.ProtoReflect.Descriptor instead.
 func (*RecoverRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{144}
 }
 
 type InviteRequest struct {
@@ -9326,7 +9542,7 @@ type InviteRequest struct {
 
 func (x *InviteRequest) Reset() {
 	*x = InviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9338,7 +9554,7 @@ func (x *InviteRequest) String() string {
 func (*InviteRequest) ProtoMessage() {}
 
 func (x *InviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9351,7 +9567,7 @@ func (x *InviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteRequest.ProtoReflect.Descriptor instead.
 func (*InviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *InviteRequest) GetRoom() string {
@@ -9384,7 +9600,7 @@ type InviteResponse struct {
 
 func (x *InviteResponse) Reset() {
 	*x = InviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9396,7 +9612,7 @@ func (x *InviteResponse) String() string {
 func (*InviteResponse) ProtoMessage() {}
 
 func (x *InviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9409,7 +9625,7 @@ func (x *InviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteResponse.ProtoReflect.Descriptor instead.
 func (*InviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{142}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *InviteResponse) GetInvite() string {
@@ -9440,7 +9656,7 @@ type OpenInvite struct {
 
 func (x *OpenInvite) Reset() {
 	*x = OpenInvite{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9452,7 +9668,7 @@ func (x *OpenInvite) String() string {
 func (*OpenInvite) ProtoMessage() {}
 
 func (x *OpenInvite) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9465,7 +9681,7 @@ func (x *OpenInvite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenInvite.ProtoReflect.Descriptor instead.
 func (*OpenInvite) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{143}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *OpenInvite) GetId() string {
@@ -9526,7 +9742,7 @@ type ListInvitesRequest struct {
 
 func (x *ListInvitesRequest) Reset() {
 	*x = ListInvitesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9538,7 +9754,7 @@ func (x *ListInvitesRequest) String() string {
 func (*ListInvitesRequest) ProtoMessage() {}
 
 func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9551,7 +9767,7 @@ func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesRequest.ProtoReflect.Descriptor instead.
 func (*ListInvitesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{144}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *ListInvitesRequest) GetRoom() string {
@@ -9570,7 +9786,7 @@ type ListInvitesResponse struct {
 
 func (x *ListInvitesResponse) Reset() {
 	*x = ListInvitesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9582,7 +9798,7 @@ func (x *ListInvitesResponse) String() string {
 func (*ListInvitesResponse) ProtoMessage() {}
 
 func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9595,7 +9811,7 @@ func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesResponse.ProtoReflect.Descriptor instead.
 func (*ListInvitesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{145}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *ListInvitesResponse) GetInvites() []*OpenInvite {
@@ -9615,7 +9831,7 @@ type RevokeInviteRequest struct {
 
 func (x *RevokeInviteRequest) Reset() {
 	*x = RevokeInviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9627,7 +9843,7 @@ func (x *RevokeInviteRequest) String() string {
 func (*RevokeInviteRequest) ProtoMessage() {}
 
 func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9640,7 +9856,7 @@ func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteRequest.ProtoReflect.Descriptor instead.
 func (*RevokeInviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{146}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *RevokeInviteRequest) GetRoom() string {
@@ -9665,7 +9881,7 @@ type RevokeInviteResponse struct {
 
 func (x *RevokeInviteResponse) Reset() {
 	*x = RevokeInviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9677,7 +9893,7 @@ func (x *RevokeInviteResponse) String() string {
 func (*RevokeInviteResponse) ProtoMessage() {}
 
 func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9690,7 +9906,7 @@ func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteResponse.ProtoReflect.Descriptor instead.
 func (*RevokeInviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{147}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{151}
 }
 
 type Device struct {
@@ -9708,7 +9924,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9720,7 +9936,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9733,7 +9949,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{148}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *Device) GetName() string {
@@ -9779,7 +9995,7 @@ type DevicesRequest struct {
 
 func (x *DevicesRequest) Reset() {
 	*x = DevicesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9791,7 +10007,7 @@ func (x *DevicesRequest) String() string {
 func (*DevicesRequest) ProtoMessage() {}
 
 func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9804,7 +10020,7 @@ func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesRequest.ProtoReflect.Descriptor instead.
 func (*DevicesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{149}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
 }
 
 type DevicesResponse struct {
@@ -9816,7 +10032,7 @@ type DevicesResponse struct {
 
 func (x *DevicesResponse) Reset() {
 	*x = DevicesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9828,7 +10044,7 @@ func (x *DevicesResponse) String() string {
 func (*DevicesResponse) ProtoMessage() {}
 
 func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9841,7 +10057,7 @@ func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesResponse.ProtoReflect.Descriptor instead.
 func (*DevicesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{150}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *DevicesResponse) GetDevices() []*Device {
@@ -9861,7 +10077,7 @@ type LinkCodeRequest struct {
 
 func (x *LinkCodeRequest) Reset() {
 	*x = LinkCodeRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9873,7 +10089,7 @@ func (x *LinkCodeRequest) String() string {
 func (*LinkCodeRequest) ProtoMessage() {}
 
 func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9886,7 +10102,7 @@ func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeRequest.ProtoReflect.Descriptor instead.
 func (*LinkCodeRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{151}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *LinkCodeRequest) GetUsername() string {
@@ -9905,7 +10121,7 @@ type LinkCodeResponse struct {
 
 func (x *LinkCodeResponse) Reset() {
 	*x = LinkCodeResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9917,7 +10133,7 @@ func (x *LinkCodeResponse) String() string {
 func (*LinkCodeResponse) ProtoMessage() {}
 
 func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9930,7 +10146,7 @@ func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeResponse.ProtoReflect.Descriptor instead.
 func (*LinkCodeResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{152}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *LinkCodeResponse) GetCode() string {
@@ -9949,7 +10165,7 @@ type LinkDeviceRequest struct {
 
 func (x *LinkDeviceRequest) Reset() {
 	*x = LinkDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9961,7 +10177,7 @@ func (x *LinkDeviceRequest) String() string {
 func (*LinkDeviceRequest) ProtoMessage() {}
 
 func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9974,7 +10190,7 @@ func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceRequest.ProtoReflect.Descriptor instead.
 func (*LinkDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *LinkDeviceRequest) GetCode() string {
@@ -9992,7 +10208,7 @@ type LinkDeviceResponse struct {
 
 func (x *LinkDeviceResponse) Reset() {
 	*x = LinkDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10004,7 +10220,7 @@ func (x *LinkDeviceResponse) String() string {
 func (*LinkDeviceResponse) ProtoMessage() {}
 
 func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10017,7 +10233,7 @@ func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceResponse.ProtoReflect.Descriptor instead.
 func (*LinkDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
 }
 
 type RemoveDeviceRequest struct {
@@ -10030,7 +10246,7 @@ type RemoveDeviceRequest struct {
 
 func (x *RemoveDeviceRequest) Reset() {
 	*x = RemoveDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10042,7 +10258,7 @@ func (x *RemoveDeviceRequest) String() string {
 func (*RemoveDeviceRequest) ProtoMessage() {}
 
 func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10055,7 +10271,7 @@ func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceRequest.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{155}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *RemoveDeviceRequest) GetDevice() string {
@@ -10073,7 +10289,7 @@ type RemoveDeviceResponse struct {
 
 func (x *RemoveDeviceResponse) Reset() {
 	*x = RemoveDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10085,7 +10301,7 @@ func (x *RemoveDeviceResponse) String() string {
 func (*RemoveDeviceResponse) ProtoMessage() {}
 
 func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10098,7 +10314,7 @@ func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceResponse.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{156}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
 }
 
 type OpenGrant struct {
@@ -10123,7 +10339,7 @@ type OpenGrant struct {
 
 func (x *OpenGrant) Reset() {
 	*x = OpenGrant{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10135,7 +10351,7 @@ func (x *OpenGrant) String() string {
 func (*OpenGrant) ProtoMessage() {}
 
 func (x *OpenGrant) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10148,7 +10364,7 @@ func (x *OpenGrant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGrant.ProtoReflect.Descriptor instead.
 func (*OpenGrant) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *OpenGrant) GetId() string {
@@ -10215,7 +10431,7 @@ type GrantRequest struct {
 
 func (x *GrantRequest) Reset() {
 	*x = GrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10227,7 +10443,7 @@ func (x *GrantRequest) String() string {
 func (*GrantRequest) ProtoMessage() {}
 
 func (x *GrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10240,7 +10456,7 @@ func (x *GrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantRequest.ProtoReflect.Descriptor instead.
 func (*GrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *GrantRequest) GetKind() string {
@@ -10289,7 +10505,7 @@ type GrantResponse struct {
 
 func (x *GrantResponse) Reset() {
 	*x = GrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10301,7 +10517,7 @@ func (x *GrantResponse) String() string {
 func (*GrantResponse) ProtoMessage() {}
 
 func (x *GrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10314,7 +10530,7 @@ func (x *GrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantResponse.ProtoReflect.Descriptor instead.
 func (*GrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{163}
 }
 
 func (x *GrantResponse) GetGrant() *OpenGrant {
@@ -10340,7 +10556,7 @@ type ListGrantsRequest struct {
 
 func (x *ListGrantsRequest) Reset() {
 	*x = ListGrantsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10352,7 +10568,7 @@ func (x *ListGrantsRequest) String() string {
 func (*ListGrantsRequest) ProtoMessage() {}
 
 func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10365,7 +10581,7 @@ func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsRequest.ProtoReflect.Descriptor instead.
 func (*ListGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{164}
 }
 
 func (x *ListGrantsRequest) GetKind() string {
@@ -10385,7 +10601,7 @@ type ListGrantsResponse struct {
 
 func (x *ListGrantsResponse) Reset() {
 	*x = ListGrantsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10397,7 +10613,7 @@ func (x *ListGrantsResponse) String() string {
 func (*ListGrantsResponse) ProtoMessage() {}
 
 func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10410,7 +10626,7 @@ func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsResponse.ProtoReflect.Descriptor instead.
 func (*ListGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{161}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{165}
 }
 
 func (x *ListGrantsResponse) GetGrants() []*OpenGrant {
@@ -10429,7 +10645,7 @@ type RevokeGrantRequest struct {
 
 func (x *RevokeGrantRequest) Reset() {
 	*x = RevokeGrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10441,7 +10657,7 @@ func (x *RevokeGrantRequest) String() string {
 func (*RevokeGrantRequest) ProtoMessage() {}
 
 func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10454,7 +10670,7 @@ func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{162}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *RevokeGrantRequest) GetId() string {
@@ -10472,7 +10688,7 @@ type RevokeGrantResponse struct {
 
 func (x *RevokeGrantResponse) Reset() {
 	*x = RevokeGrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10484,7 +10700,7 @@ func (x *RevokeGrantResponse) String() string {
 func (*RevokeGrantResponse) ProtoMessage() {}
 
 func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10497,7 +10713,7 @@ func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{163}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{167}
 }
 
 type StatusRequest struct {
@@ -10508,7 +10724,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10520,7 +10736,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10533,7 +10749,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{164}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{168}
 }
 
 type StatusResponse struct {
@@ -10568,7 +10784,7 @@ type StatusResponse struct {
 
 func (x *StatusResponse) Reset() {
 	*x = StatusResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10580,7 +10796,7 @@ func (x *StatusResponse) String() string {
 func (*StatusResponse) ProtoMessage() {}
 
 func (x *StatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10593,7 +10809,7 @@ func (x *StatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusResponse.ProtoReflect.Descriptor instead.
 func (*StatusResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{165}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{169}
 }
 
 func (x *StatusResponse) GetNodeId() string {
@@ -10773,7 +10989,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10785,7 +11001,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10798,7 +11014,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{166}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{170}
 }
 
 func (x *Warning) GetKind() string {
@@ -10991,7 +11207,7 @@ type ViewRequest struct {
 
 func (x *ViewRequest) Reset() {
 	*x = ViewRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11003,7 +11219,7 @@ func (x *ViewRequest) String() string {
 func (*ViewRequest) ProtoMessage() {}
 
 func (x *ViewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11016,7 +11232,7 @@ func (x *ViewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewRequest.ProtoReflect.Descriptor instead.
 func (*ViewRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{167}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{171}
 }
 
 type ViewResponse struct {
@@ -11048,7 +11264,7 @@ type ViewResponse struct {
 
 func (x *ViewResponse) Reset() {
 	*x = ViewResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11060,7 +11276,7 @@ func (x *ViewResponse) String() string {
 func (*ViewResponse) ProtoMessage() {}
 
 func (x *ViewResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11073,7 +11289,7 @@ func (x *ViewResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewResponse.ProtoReflect.Descriptor instead.
 func (*ViewResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{168}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{172}
 }
 
 func (x *ViewResponse) GetNodeId() string {
@@ -11175,7 +11391,7 @@ type ChangesRequest struct {
 
 func (x *ChangesRequest) Reset() {
 	*x = ChangesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11187,7 +11403,7 @@ func (x *ChangesRequest) String() string {
 func (*ChangesRequest) ProtoMessage() {}
 
 func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11200,7 +11416,7 @@ func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesRequest.ProtoReflect.Descriptor instead.
 func (*ChangesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{169}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{173}
 }
 
 type ChangesResponse struct {
@@ -11218,7 +11434,7 @@ type ChangesResponse struct {
 
 func (x *ChangesResponse) Reset() {
 	*x = ChangesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11230,7 +11446,7 @@ func (x *ChangesResponse) String() string {
 func (*ChangesResponse) ProtoMessage() {}
 
 func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11243,7 +11459,7 @@ func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesResponse.ProtoReflect.Descriptor instead.
 func (*ChangesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{170}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{174}
 }
 
 func (x *ChangesResponse) GetAll() bool {
@@ -11284,7 +11500,7 @@ type PageRequest struct {
 
 func (x *PageRequest) Reset() {
 	*x = PageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11296,7 +11512,7 @@ func (x *PageRequest) String() string {
 func (*PageRequest) ProtoMessage() {}
 
 func (x *PageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11309,7 +11525,7 @@ func (x *PageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageRequest.ProtoReflect.Descriptor instead.
 func (*PageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{171}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
 }
 
 func (x *PageRequest) GetRoom() string {
@@ -11366,7 +11582,7 @@ type PageResponse struct {
 
 func (x *PageResponse) Reset() {
 	*x = PageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11378,7 +11594,7 @@ func (x *PageResponse) String() string {
 func (*PageResponse) ProtoMessage() {}
 
 func (x *PageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11391,7 +11607,7 @@ func (x *PageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageResponse.ProtoReflect.Descriptor instead.
 func (*PageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{172}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
 }
 
 func (x *PageResponse) GetMessages() []*Message {
@@ -11433,7 +11649,7 @@ type SinceRequest struct {
 
 func (x *SinceRequest) Reset() {
 	*x = SinceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11445,7 +11661,7 @@ func (x *SinceRequest) String() string {
 func (*SinceRequest) ProtoMessage() {}
 
 func (x *SinceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11458,7 +11674,7 @@ func (x *SinceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceRequest.ProtoReflect.Descriptor instead.
 func (*SinceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{173}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
 }
 
 func (x *SinceRequest) GetRoom() string {
@@ -11491,7 +11707,7 @@ type SinceResponse struct {
 
 func (x *SinceResponse) Reset() {
 	*x = SinceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11503,7 +11719,7 @@ func (x *SinceResponse) String() string {
 func (*SinceResponse) ProtoMessage() {}
 
 func (x *SinceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11516,7 +11732,7 @@ func (x *SinceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceResponse.ProtoReflect.Descriptor instead.
 func (*SinceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{174}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
 }
 
 func (x *SinceResponse) GetMessages() []*Message {
@@ -11538,7 +11754,7 @@ type FinalsRequest struct {
 
 func (x *FinalsRequest) Reset() {
 	*x = FinalsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11550,7 +11766,7 @@ func (x *FinalsRequest) String() string {
 func (*FinalsRequest) ProtoMessage() {}
 
 func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11563,7 +11779,7 @@ func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsRequest.ProtoReflect.Descriptor instead.
 func (*FinalsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
 }
 
 func (x *FinalsRequest) GetRoom() string {
@@ -11596,7 +11812,7 @@ type FinalsResponse struct {
 
 func (x *FinalsResponse) Reset() {
 	*x = FinalsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11608,7 +11824,7 @@ func (x *FinalsResponse) String() string {
 func (*FinalsResponse) ProtoMessage() {}
 
 func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11621,7 +11837,7 @@ func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsResponse.ProtoReflect.Descriptor instead.
 func (*FinalsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
 }
 
 func (x *FinalsResponse) GetMessages() []*Message {
@@ -11640,7 +11856,7 @@ type SetUsernameRequest struct {
 
 func (x *SetUsernameRequest) Reset() {
 	*x = SetUsernameRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11652,7 +11868,7 @@ func (x *SetUsernameRequest) String() string {
 func (*SetUsernameRequest) ProtoMessage() {}
 
 func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11665,7 +11881,7 @@ func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameRequest.ProtoReflect.Descriptor instead.
 func (*SetUsernameRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
 }
 
 func (x *SetUsernameRequest) GetUsername() string {
@@ -11683,7 +11899,7 @@ type SetUsernameResponse struct {
 
 func (x *SetUsernameResponse) Reset() {
 	*x = SetUsernameResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11695,7 +11911,7 @@ func (x *SetUsernameResponse) String() string {
 func (*SetUsernameResponse) ProtoMessage() {}
 
 func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11708,7 +11924,7 @@ func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameResponse.ProtoReflect.Descriptor instead.
 func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
 }
 
 type SetPortraitRequest struct {
@@ -11722,7 +11938,7 @@ type SetPortraitRequest struct {
 
 func (x *SetPortraitRequest) Reset() {
 	*x = SetPortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11734,7 +11950,7 @@ func (x *SetPortraitRequest) String() string {
 func (*SetPortraitRequest) ProtoMessage() {}
 
 func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11747,7 +11963,7 @@ func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitRequest.ProtoReflect.Descriptor instead.
 func (*SetPortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
 }
 
 func (x *SetPortraitRequest) GetUsername() string {
@@ -11772,7 +11988,7 @@ type SetPortraitResponse struct {
 
 func (x *SetPortraitResponse) Reset() {
 	*x = SetPortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11784,7 +12000,7 @@ func (x *SetPortraitResponse) String() string {
 func (*SetPortraitResponse) ProtoMessage() {}
 
 func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11797,7 +12013,7 @@ func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitResponse.ProtoReflect.Descriptor instead.
 func (*SetPortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
 }
 
 type PortraitRequest struct {
@@ -11810,7 +12026,7 @@ type PortraitRequest struct {
 
 func (x *PortraitRequest) Reset() {
 	*x = PortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11822,7 +12038,7 @@ func (x *PortraitRequest) String() string {
 func (*PortraitRequest) ProtoMessage() {}
 
 func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11835,7 +12051,7 @@ func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitRequest.ProtoReflect.Descriptor instead.
 func (*PortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
 }
 
 func (x *PortraitRequest) GetPerson() string {
@@ -11854,7 +12070,7 @@ type PortraitResponse struct {
 
 func (x *PortraitResponse) Reset() {
 	*x = PortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11866,7 +12082,7 @@ func (x *PortraitResponse) String() string {
 func (*PortraitResponse) ProtoMessage() {}
 
 func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11879,7 +12095,7 @@ func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitResponse.ProtoReflect.Descriptor instead.
 func (*PortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
 }
 
 func (x *PortraitResponse) GetJpeg() []byte {
@@ -11904,7 +12120,7 @@ type PortraitInfo struct {
 
 func (x *PortraitInfo) Reset() {
 	*x = PortraitInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11916,7 +12132,7 @@ func (x *PortraitInfo) String() string {
 func (*PortraitInfo) ProtoMessage() {}
 
 func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11929,7 +12145,7 @@ func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitInfo.ProtoReflect.Descriptor instead.
 func (*PortraitInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
 }
 
 func (x *PortraitInfo) GetPerson() string {
@@ -11968,7 +12184,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11980,7 +12196,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11993,7 +12209,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -12032,7 +12248,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12044,7 +12260,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12057,7 +12273,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
 }
 
 type ExportRequest struct {
@@ -12073,7 +12289,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12085,7 +12301,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12098,7 +12314,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -12134,7 +12350,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12146,7 +12362,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12159,7 +12375,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -12188,7 +12404,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12200,7 +12416,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12213,7 +12429,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -12241,7 +12457,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12253,7 +12469,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12266,7 +12482,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -12291,7 +12507,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12303,7 +12519,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12316,7 +12532,7 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
 }
 
 type EventsResponse struct {
@@ -12347,7 +12563,7 @@ type EventsResponse struct {
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12359,7 +12575,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12372,7 +12588,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -12491,7 +12707,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12503,7 +12719,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12516,7 +12732,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -12535,7 +12751,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12547,7 +12763,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12560,7 +12776,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -12604,7 +12820,7 @@ type PhoneAddress struct {
 
 func (x *PhoneAddress) Reset() {
 	*x = PhoneAddress{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12616,7 +12832,7 @@ func (x *PhoneAddress) String() string {
 func (*PhoneAddress) ProtoMessage() {}
 
 func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12629,7 +12845,7 @@ func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhoneAddress.ProtoReflect.Descriptor instead.
 func (*PhoneAddress) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *PhoneAddress) GetId() string {
@@ -12746,7 +12962,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12758,7 +12974,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12771,7 +12987,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *Visitor) GetPerson() *Person {
@@ -12825,7 +13041,7 @@ type OpenPhonesRequest struct {
 
 func (x *OpenPhonesRequest) Reset() {
 	*x = OpenPhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12837,7 +13053,7 @@ func (x *OpenPhonesRequest) String() string {
 func (*OpenPhonesRequest) ProtoMessage() {}
 
 func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12850,7 +13066,7 @@ func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesRequest.ProtoReflect.Descriptor instead.
 func (*OpenPhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
 }
 
 func (x *OpenPhonesRequest) GetRoom() string {
@@ -12904,7 +13120,7 @@ type OpenPhonesResponse struct {
 
 func (x *OpenPhonesResponse) Reset() {
 	*x = OpenPhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12916,7 +13132,7 @@ func (x *OpenPhonesResponse) String() string {
 func (*OpenPhonesResponse) ProtoMessage() {}
 
 func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12929,7 +13145,7 @@ func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesResponse.ProtoReflect.Descriptor instead.
 func (*OpenPhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *OpenPhonesResponse) GetAddress() *PhoneAddress {
@@ -12947,7 +13163,7 @@ type ListPhoneAddressesRequest struct {
 
 func (x *ListPhoneAddressesRequest) Reset() {
 	*x = ListPhoneAddressesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12959,7 +13175,7 @@ func (x *ListPhoneAddressesRequest) String() string {
 func (*ListPhoneAddressesRequest) ProtoMessage() {}
 
 func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12972,7 +13188,7 @@ func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesRequest.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
 }
 
 type ListPhoneAddressesResponse struct {
@@ -12984,7 +13200,7 @@ type ListPhoneAddressesResponse struct {
 
 func (x *ListPhoneAddressesResponse) Reset() {
 	*x = ListPhoneAddressesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12996,7 +13212,7 @@ func (x *ListPhoneAddressesResponse) String() string {
 func (*ListPhoneAddressesResponse) ProtoMessage() {}
 
 func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13009,7 +13225,7 @@ func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesResponse.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *ListPhoneAddressesResponse) GetAddresses() []*PhoneAddress {
@@ -13028,7 +13244,7 @@ type RevokePhonesRequest struct {
 
 func (x *RevokePhonesRequest) Reset() {
 	*x = RevokePhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13040,7 +13256,7 @@ func (x *RevokePhonesRequest) String() string {
 func (*RevokePhonesRequest) ProtoMessage() {}
 
 func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13053,7 +13269,7 @@ func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesRequest.ProtoReflect.Descriptor instead.
 func (*RevokePhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *RevokePhonesRequest) GetId() string {
@@ -13071,7 +13287,7 @@ type RevokePhonesResponse struct {
 
 func (x *RevokePhonesResponse) Reset() {
 	*x = RevokePhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13083,7 +13299,7 @@ func (x *RevokePhonesResponse) String() string {
 func (*RevokePhonesResponse) ProtoMessage() {}
 
 func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13096,7 +13312,7 @@ func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesResponse.ProtoReflect.Descriptor instead.
 func (*RevokePhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
 }
 
 // Claim reports that a new browser asks to continue as a phone user.
@@ -13112,7 +13328,7 @@ type Claim struct {
 
 func (x *Claim) Reset() {
 	*x = Claim{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13124,7 +13340,7 @@ func (x *Claim) String() string {
 func (*Claim) ProtoMessage() {}
 
 func (x *Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13137,7 +13353,7 @@ func (x *Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Claim.ProtoReflect.Descriptor instead.
 func (*Claim) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *Claim) GetName() string {
@@ -13173,7 +13389,7 @@ type ConfirmClaimRequest struct {
 
 func (x *ConfirmClaimRequest) Reset() {
 	*x = ConfirmClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13185,7 +13401,7 @@ func (x *ConfirmClaimRequest) String() string {
 func (*ConfirmClaimRequest) ProtoMessage() {}
 
 func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13198,7 +13414,7 @@ func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
 }
 
 func (x *ConfirmClaimRequest) GetRoom() string {
@@ -13230,7 +13446,7 @@ type ConfirmClaimResponse struct {
 
 func (x *ConfirmClaimResponse) Reset() {
 	*x = ConfirmClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13242,7 +13458,7 @@ func (x *ConfirmClaimResponse) String() string {
 func (*ConfirmClaimResponse) ProtoMessage() {}
 
 func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13255,7 +13471,7 @@ func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
 }
 
 type SignOutRequest struct {
@@ -13271,7 +13487,7 @@ type SignOutRequest struct {
 
 func (x *SignOutRequest) Reset() {
 	*x = SignOutRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13283,7 +13499,7 @@ func (x *SignOutRequest) String() string {
 func (*SignOutRequest) ProtoMessage() {}
 
 func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13296,7 +13512,7 @@ func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutRequest.ProtoReflect.Descriptor instead.
 func (*SignOutRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *SignOutRequest) GetRoom() string {
@@ -13328,7 +13544,7 @@ type SignOutResponse struct {
 
 func (x *SignOutResponse) Reset() {
 	*x = SignOutResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13340,7 +13556,7 @@ func (x *SignOutResponse) String() string {
 func (*SignOutResponse) ProtoMessage() {}
 
 func (x *SignOutResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13353,7 +13569,7 @@ func (x *SignOutResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutResponse.ProtoReflect.Descriptor instead.
 func (*SignOutResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
 }
 
 type RefuseClaimRequest struct {
@@ -13366,7 +13582,7 @@ type RefuseClaimRequest struct {
 
 func (x *RefuseClaimRequest) Reset() {
 	*x = RefuseClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13378,7 +13594,7 @@ func (x *RefuseClaimRequest) String() string {
 func (*RefuseClaimRequest) ProtoMessage() {}
 
 func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13391,7 +13607,7 @@ func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimRequest.ProtoReflect.Descriptor instead.
 func (*RefuseClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *RefuseClaimRequest) GetRoom() string {
@@ -13416,7 +13632,7 @@ type RefuseClaimResponse struct {
 
 func (x *RefuseClaimResponse) Reset() {
 	*x = RefuseClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13428,7 +13644,7 @@ func (x *RefuseClaimResponse) String() string {
 func (*RefuseClaimResponse) ProtoMessage() {}
 
 func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13441,7 +13657,7 @@ func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimResponse.ProtoReflect.Descriptor instead.
 func (*RefuseClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
 }
 
 type MergePeopleRequest struct {
@@ -13457,7 +13673,7 @@ type MergePeopleRequest struct {
 
 func (x *MergePeopleRequest) Reset() {
 	*x = MergePeopleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13469,7 +13685,7 @@ func (x *MergePeopleRequest) String() string {
 func (*MergePeopleRequest) ProtoMessage() {}
 
 func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13482,7 +13698,7 @@ func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleRequest.ProtoReflect.Descriptor instead.
 func (*MergePeopleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
 }
 
 func (x *MergePeopleRequest) GetRoom() string {
@@ -13514,7 +13730,7 @@ type MergePeopleResponse struct {
 
 func (x *MergePeopleResponse) Reset() {
 	*x = MergePeopleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13526,7 +13742,7 @@ func (x *MergePeopleResponse) String() string {
 func (*MergePeopleResponse) ProtoMessage() {}
 
 func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13539,7 +13755,7 @@ func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleResponse.ProtoReflect.Descriptor instead.
 func (*MergePeopleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
 }
 
 type OfferInstallersRequest struct {
@@ -13552,7 +13768,7 @@ type OfferInstallersRequest struct {
 
 func (x *OfferInstallersRequest) Reset() {
 	*x = OfferInstallersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13564,7 +13780,7 @@ func (x *OfferInstallersRequest) String() string {
 func (*OfferInstallersRequest) ProtoMessage() {}
 
 func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13577,7 +13793,7 @@ func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersRequest.ProtoReflect.Descriptor instead.
 func (*OfferInstallersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *OfferInstallersRequest) GetFolder() string {
@@ -13597,7 +13813,7 @@ type OfferInstallersResponse struct {
 
 func (x *OfferInstallersResponse) Reset() {
 	*x = OfferInstallersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13609,7 +13825,7 @@ func (x *OfferInstallersResponse) String() string {
 func (*OfferInstallersResponse) ProtoMessage() {}
 
 func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13622,7 +13838,7 @@ func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersResponse.ProtoReflect.Descriptor instead.
 func (*OfferInstallersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
 }
 
 func (x *OfferInstallersResponse) GetNames() []string {
@@ -13694,7 +13910,7 @@ type CardSpec struct {
 
 func (x *CardSpec) Reset() {
 	*x = CardSpec{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13706,7 +13922,7 @@ func (x *CardSpec) String() string {
 func (*CardSpec) ProtoMessage() {}
 
 func (x *CardSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13719,7 +13935,7 @@ func (x *CardSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardSpec.ProtoReflect.Descriptor instead.
 func (*CardSpec) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
 }
 
 func (x *CardSpec) GetType() string {
@@ -13921,7 +14137,7 @@ type RollEntry struct {
 
 func (x *RollEntry) Reset() {
 	*x = RollEntry{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13933,7 +14149,7 @@ func (x *RollEntry) String() string {
 func (*RollEntry) ProtoMessage() {}
 
 func (x *RollEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13946,7 +14162,7 @@ func (x *RollEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RollEntry.ProtoReflect.Descriptor instead.
 func (*RollEntry) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *RollEntry) GetName() string {
@@ -14007,7 +14223,7 @@ type Roll struct {
 
 func (x *Roll) Reset() {
 	*x = Roll{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14019,7 +14235,7 @@ func (x *Roll) String() string {
 func (*Roll) ProtoMessage() {}
 
 func (x *Roll) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14032,7 +14248,7 @@ func (x *Roll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Roll.ProtoReflect.Descriptor instead.
 func (*Roll) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
 }
 
 func (x *Roll) GetEntries() []*RollEntry {
@@ -14136,7 +14352,7 @@ type Tally struct {
 
 func (x *Tally) Reset() {
 	*x = Tally{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14148,7 +14364,7 @@ func (x *Tally) String() string {
 func (*Tally) ProtoMessage() {}
 
 func (x *Tally) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14161,7 +14377,7 @@ func (x *Tally) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tally.ProtoReflect.Descriptor instead.
 func (*Tally) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *Tally) GetCast() int64 {
@@ -14320,7 +14536,7 @@ type Ballot struct {
 
 func (x *Ballot) Reset() {
 	*x = Ballot{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14332,7 +14548,7 @@ func (x *Ballot) String() string {
 func (*Ballot) ProtoMessage() {}
 
 func (x *Ballot) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14345,7 +14561,7 @@ func (x *Ballot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ballot.ProtoReflect.Descriptor instead.
 func (*Ballot) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
 }
 
 func (x *Ballot) GetProxyFor() string {
@@ -14397,7 +14613,7 @@ type Teller struct {
 
 func (x *Teller) Reset() {
 	*x = Teller{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14409,7 +14625,7 @@ func (x *Teller) String() string {
 func (*Teller) ProtoMessage() {}
 
 func (x *Teller) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14422,7 +14638,7 @@ func (x *Teller) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Teller.ProtoReflect.Descriptor instead.
 func (*Teller) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
 }
 
 func (x *Teller) GetPerson() *Person {
@@ -14489,7 +14705,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14501,7 +14717,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14514,7 +14730,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
 }
 
 func (x *Move) GetDo() string {
@@ -14687,7 +14903,7 @@ type Card struct {
 
 func (x *Card) Reset() {
 	*x = Card{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14699,7 +14915,7 @@ func (x *Card) String() string {
 func (*Card) ProtoMessage() {}
 
 func (x *Card) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14712,7 +14928,7 @@ func (x *Card) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Card.ProtoReflect.Descriptor instead.
 func (*Card) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
 }
 
 func (x *Card) GetId() string {
@@ -14986,7 +15202,7 @@ type CardItem struct {
 
 func (x *CardItem) Reset() {
 	*x = CardItem{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14998,7 +15214,7 @@ func (x *CardItem) String() string {
 func (*CardItem) ProtoMessage() {}
 
 func (x *CardItem) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15011,7 +15227,7 @@ func (x *CardItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardItem.ProtoReflect.Descriptor instead.
 func (*CardItem) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
 }
 
 func (x *CardItem) GetId() string {
@@ -15205,7 +15421,7 @@ type CardsRequest struct {
 
 func (x *CardsRequest) Reset() {
 	*x = CardsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15217,7 +15433,7 @@ func (x *CardsRequest) String() string {
 func (*CardsRequest) ProtoMessage() {}
 
 func (x *CardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15230,7 +15446,7 @@ func (x *CardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsRequest.ProtoReflect.Descriptor instead.
 func (*CardsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
 }
 
 func (x *CardsRequest) GetRoom() string {
@@ -15298,7 +15514,7 @@ type CardsResponse struct {
 
 func (x *CardsResponse) Reset() {
 	*x = CardsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15310,7 +15526,7 @@ func (x *CardsResponse) String() string {
 func (*CardsResponse) ProtoMessage() {}
 
 func (x *CardsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15323,7 +15539,7 @@ func (x *CardsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsResponse.ProtoReflect.Descriptor instead.
 func (*CardsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *CardsResponse) GetCards() []*Card {
@@ -15346,7 +15562,7 @@ type MinutesRequest struct {
 
 func (x *MinutesRequest) Reset() {
 	*x = MinutesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15358,7 +15574,7 @@ func (x *MinutesRequest) String() string {
 func (*MinutesRequest) ProtoMessage() {}
 
 func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15371,7 +15587,7 @@ func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesRequest.ProtoReflect.Descriptor instead.
 func (*MinutesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{228}
 }
 
 func (x *MinutesRequest) GetRoom() string {
@@ -15404,7 +15620,7 @@ type MinutesResponse struct {
 
 func (x *MinutesResponse) Reset() {
 	*x = MinutesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15416,7 +15632,7 @@ func (x *MinutesResponse) String() string {
 func (*MinutesResponse) ProtoMessage() {}
 
 func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15429,7 +15645,7 @@ func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesResponse.ProtoReflect.Descriptor instead.
 func (*MinutesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *MinutesResponse) GetData() []byte {
@@ -15457,7 +15673,7 @@ type Mailbox struct {
 
 func (x *Mailbox) Reset() {
 	*x = Mailbox{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15469,7 +15685,7 @@ func (x *Mailbox) String() string {
 func (*Mailbox) ProtoMessage() {}
 
 func (x *Mailbox) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15482,7 +15698,7 @@ func (x *Mailbox) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mailbox.ProtoReflect.Descriptor instead.
 func (*Mailbox) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{230}
 }
 
 func (x *Mailbox) GetName() string {
@@ -15540,7 +15756,7 @@ type AddMailboxRequest struct {
 
 func (x *AddMailboxRequest) Reset() {
 	*x = AddMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15552,7 +15768,7 @@ func (x *AddMailboxRequest) String() string {
 func (*AddMailboxRequest) ProtoMessage() {}
 
 func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15565,7 +15781,7 @@ func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxRequest.ProtoReflect.Descriptor instead.
 func (*AddMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{227}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{231}
 }
 
 func (x *AddMailboxRequest) GetLink() string {
@@ -15605,7 +15821,7 @@ type AddMailboxResponse struct {
 
 func (x *AddMailboxResponse) Reset() {
 	*x = AddMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15617,7 +15833,7 @@ func (x *AddMailboxResponse) String() string {
 func (*AddMailboxResponse) ProtoMessage() {}
 
 func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15630,7 +15846,7 @@ func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxResponse.ProtoReflect.Descriptor instead.
 func (*AddMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{228}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{232}
 }
 
 func (x *AddMailboxResponse) GetMailbox() *Mailbox {
@@ -15649,7 +15865,7 @@ type ListMailboxesRequest struct {
 
 func (x *ListMailboxesRequest) Reset() {
 	*x = ListMailboxesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15661,7 +15877,7 @@ func (x *ListMailboxesRequest) String() string {
 func (*ListMailboxesRequest) ProtoMessage() {}
 
 func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15674,7 +15890,7 @@ func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{229}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{233}
 }
 
 func (x *ListMailboxesRequest) GetRoom() string {
@@ -15693,7 +15909,7 @@ type ListMailboxesResponse struct {
 
 func (x *ListMailboxesResponse) Reset() {
 	*x = ListMailboxesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15705,7 +15921,7 @@ func (x *ListMailboxesResponse) String() string {
 func (*ListMailboxesResponse) ProtoMessage() {}
 
 func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15718,7 +15934,7 @@ func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{230}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{234}
 }
 
 func (x *ListMailboxesResponse) GetMailboxes() []*Mailbox {
@@ -15739,7 +15955,7 @@ type RemoveMailboxRequest struct {
 
 func (x *RemoveMailboxRequest) Reset() {
 	*x = RemoveMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15751,7 +15967,7 @@ func (x *RemoveMailboxRequest) String() string {
 func (*RemoveMailboxRequest) ProtoMessage() {}
 
 func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15764,7 +15980,7 @@ func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{231}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{235}
 }
 
 func (x *RemoveMailboxRequest) GetRoom() string {
@@ -15789,7 +16005,7 @@ type RemoveMailboxResponse struct {
 
 func (x *RemoveMailboxResponse) Reset() {
 	*x = RemoveMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15801,7 +16017,7 @@ func (x *RemoveMailboxResponse) String() string {
 func (*RemoveMailboxResponse) ProtoMessage() {}
 
 func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15814,7 +16030,7 @@ func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{232}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{236}
 }
 
 type SettleRequest struct {
@@ -15832,7 +16048,7 @@ type SettleRequest struct {
 
 func (x *SettleRequest) Reset() {
 	*x = SettleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15844,7 +16060,7 @@ func (x *SettleRequest) String() string {
 func (*SettleRequest) ProtoMessage() {}
 
 func (x *SettleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15857,7 +16073,7 @@ func (x *SettleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleRequest.ProtoReflect.Descriptor instead.
 func (*SettleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{233}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{237}
 }
 
 func (x *SettleRequest) GetRoom() string {
@@ -15896,7 +16112,7 @@ type SettleResponse struct {
 
 func (x *SettleResponse) Reset() {
 	*x = SettleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15908,7 +16124,7 @@ func (x *SettleResponse) String() string {
 func (*SettleResponse) ProtoMessage() {}
 
 func (x *SettleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15921,7 +16137,7 @@ func (x *SettleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleResponse.ProtoReflect.Descriptor instead.
 func (*SettleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{234}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{238}
 }
 
 // MailboxLink lets people use a mailbox.
@@ -15940,7 +16156,7 @@ type MailboxLink struct {
 
 func (x *MailboxLink) Reset() {
 	*x = MailboxLink{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15952,7 +16168,7 @@ func (x *MailboxLink) String() string {
 func (*MailboxLink) ProtoMessage() {}
 
 func (x *MailboxLink) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15965,7 +16181,7 @@ func (x *MailboxLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLink.ProtoReflect.Descriptor instead.
 func (*MailboxLink) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{235}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{239}
 }
 
 func (x *MailboxLink) GetId() string {
@@ -16016,7 +16232,7 @@ type MailboxLimits struct {
 
 func (x *MailboxLimits) Reset() {
 	*x = MailboxLimits{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16028,7 +16244,7 @@ func (x *MailboxLimits) String() string {
 func (*MailboxLimits) ProtoMessage() {}
 
 func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16041,7 +16257,7 @@ func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLimits.ProtoReflect.Descriptor instead.
 func (*MailboxLimits) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{236}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{240}
 }
 
 func (x *MailboxLimits) GetBytes() int64 {
@@ -16070,7 +16286,7 @@ type MailboxStatus struct {
 
 func (x *MailboxStatus) Reset() {
 	*x = MailboxStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16082,7 +16298,7 @@ func (x *MailboxStatus) String() string {
 func (*MailboxStatus) ProtoMessage() {}
 
 func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16095,7 +16311,7 @@ func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxStatus.ProtoReflect.Descriptor instead.
 func (*MailboxStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{237}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{241}
 }
 
 func (x *MailboxStatus) GetLimits() *MailboxLimits {
@@ -16139,7 +16355,7 @@ type KeptRoom struct {
 
 func (x *KeptRoom) Reset() {
 	*x = KeptRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16151,7 +16367,7 @@ func (x *KeptRoom) String() string {
 func (*KeptRoom) ProtoMessage() {}
 
 func (x *KeptRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16164,7 +16380,7 @@ func (x *KeptRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptRoom.ProtoReflect.Descriptor instead.
 func (*KeptRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{238}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{242}
 }
 
 func (x *KeptRoom) GetId() string {
@@ -16267,7 +16483,7 @@ type NewMailboxLinkRequest struct {
 
 func (x *NewMailboxLinkRequest) Reset() {
 	*x = NewMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16279,7 +16495,7 @@ func (x *NewMailboxLinkRequest) String() string {
 func (*NewMailboxLinkRequest) ProtoMessage() {}
 
 func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16292,7 +16508,7 @@ func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{239}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{243}
 }
 
 func (x *NewMailboxLinkRequest) GetLabel() string {
@@ -16311,7 +16527,7 @@ type NewMailboxLinkResponse struct {
 
 func (x *NewMailboxLinkResponse) Reset() {
 	*x = NewMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16323,7 +16539,7 @@ func (x *NewMailboxLinkResponse) String() string {
 func (*NewMailboxLinkResponse) ProtoMessage() {}
 
 func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16336,7 +16552,7 @@ func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{240}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{244}
 }
 
 func (x *NewMailboxLinkResponse) GetLink() *MailboxLink {
@@ -16354,7 +16570,7 @@ type ListMailboxLinksRequest struct {
 
 func (x *ListMailboxLinksRequest) Reset() {
 	*x = ListMailboxLinksRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16366,7 +16582,7 @@ func (x *ListMailboxLinksRequest) String() string {
 func (*ListMailboxLinksRequest) ProtoMessage() {}
 
 func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16379,7 +16595,7 @@ func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{241}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{245}
 }
 
 type ListMailboxLinksResponse struct {
@@ -16391,7 +16607,7 @@ type ListMailboxLinksResponse struct {
 
 func (x *ListMailboxLinksResponse) Reset() {
 	*x = ListMailboxLinksResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16403,7 +16619,7 @@ func (x *ListMailboxLinksResponse) String() string {
 func (*ListMailboxLinksResponse) ProtoMessage() {}
 
 func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16416,7 +16632,7 @@ func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{242}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{246}
 }
 
 func (x *ListMailboxLinksResponse) GetLinks() []*MailboxLink {
@@ -16435,7 +16651,7 @@ type RevokeMailboxLinkRequest struct {
 
 func (x *RevokeMailboxLinkRequest) Reset() {
 	*x = RevokeMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16447,7 +16663,7 @@ func (x *RevokeMailboxLinkRequest) String() string {
 func (*RevokeMailboxLinkRequest) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16460,7 +16676,7 @@ func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{243}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{247}
 }
 
 func (x *RevokeMailboxLinkRequest) GetId() string {
@@ -16478,7 +16694,7 @@ type RevokeMailboxLinkResponse struct {
 
 func (x *RevokeMailboxLinkResponse) Reset() {
 	*x = RevokeMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16490,7 +16706,7 @@ func (x *RevokeMailboxLinkResponse) String() string {
 func (*RevokeMailboxLinkResponse) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16503,7 +16719,7 @@ func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{244}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{248}
 }
 
 type SetMailboxLimitsRequest struct {
@@ -16517,7 +16733,7 @@ type SetMailboxLimitsRequest struct {
 
 func (x *SetMailboxLimitsRequest) Reset() {
 	*x = SetMailboxLimitsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16529,7 +16745,7 @@ func (x *SetMailboxLimitsRequest) String() string {
 func (*SetMailboxLimitsRequest) ProtoMessage() {}
 
 func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16542,7 +16758,7 @@ func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsRequest.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{245}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{249}
 }
 
 func (x *SetMailboxLimitsRequest) GetRoom() string {
@@ -16567,7 +16783,7 @@ type SetMailboxLimitsResponse struct {
 
 func (x *SetMailboxLimitsResponse) Reset() {
 	*x = SetMailboxLimitsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16579,7 +16795,7 @@ func (x *SetMailboxLimitsResponse) String() string {
 func (*SetMailboxLimitsResponse) ProtoMessage() {}
 
 func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16592,7 +16808,7 @@ func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsResponse.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{246}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{250}
 }
 
 type DropKeptRoomRequest struct {
@@ -16604,7 +16820,7 @@ type DropKeptRoomRequest struct {
 
 func (x *DropKeptRoomRequest) Reset() {
 	*x = DropKeptRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16616,7 +16832,7 @@ func (x *DropKeptRoomRequest) String() string {
 func (*DropKeptRoomRequest) ProtoMessage() {}
 
 func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16629,7 +16845,7 @@ func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomRequest.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{247}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{251}
 }
 
 func (x *DropKeptRoomRequest) GetRoom() string {
@@ -16647,7 +16863,7 @@ type DropKeptRoomResponse struct {
 
 func (x *DropKeptRoomResponse) Reset() {
 	*x = DropKeptRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16659,7 +16875,7 @@ func (x *DropKeptRoomResponse) String() string {
 func (*DropKeptRoomResponse) ProtoMessage() {}
 
 func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16672,7 +16888,7 @@ func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomResponse.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{248}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{252}
 }
 
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
@@ -16871,7 +17087,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06former\x18\t \x03(\tR\x06former\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\xc8\f\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\xe5\f\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -16922,7 +17138,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06offers\x18+ \x03(\v2\x12.tertulia.v1.OfferR\x06offers\x12\x1c\n" +
 	"\tcontinues\x18, \x03(\tR\tcontinues\x12#\n" +
 	"\rearlier_total\x18- \x01(\x04R\fearlierTotal\x12\x1c\n" +
-	"\tsuccessor\x18. \x01(\tR\tsuccessor\"l\n" +
+	"\tsuccessor\x18. \x01(\tR\tsuccessor\x12\x1b\n" +
+	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\"l\n" +
 	"\x05Offer\x12\x1c\n" +
 	"\tsuccessor\x18\x01 \x01(\tR\tsuccessor\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\tR\x02by\x12\x19\n" +
@@ -16936,7 +17153,22 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04room\x18\x01 \x01(\v2\x15.tertulia.v1.RoomInfoR\x04room\"E\n" +
 	"\x11FollowRoomRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1c\n" +
-	"\tsuccessor\x18\x02 \x01(\tR\tsuccessor\"?\n" +
+	"\tsuccessor\x18\x02 \x01(\tR\tsuccessor\"\xb5\x01\n" +
+	"\tWorkspace\x12:\n" +
+	"\x06drafts\x18\x01 \x03(\v2\".tertulia.v1.Workspace.DraftsEntryR\x06drafts\x121\n" +
+	"\afolders\x18\x02 \x03(\v2\x17.tertulia.v1.RoomFolderR\afolders\x1a9\n" +
+	"\vDraftsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"6\n" +
+	"\n" +
+	"RoomFolder\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
+	"\x05rooms\x18\x02 \x03(\tR\x05rooms\"r\n" +
+	"\x14SyncWorkspaceRequest\x12*\n" +
+	"\x04base\x18\x01 \x01(\v2\x16.tertulia.v1.WorkspaceR\x04base\x12.\n" +
+	"\x06edited\x18\x02 \x01(\v2\x16.tertulia.v1.WorkspaceR\x06edited\"M\n" +
+	"\x15SyncWorkspaceResponse\x124\n" +
+	"\tworkspace\x18\x01 \x01(\v2\x16.tertulia.v1.WorkspaceR\tworkspace\"?\n" +
 	"\x12FollowRoomResponse\x12)\n" +
 	"\x04room\x18\x01 \x01(\v2\x15.tertulia.v1.RoomInfoR\x04room\"\xdf\x01\n" +
 	"\bNewcomer\x12\x12\n" +
@@ -18007,11 +18239,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"SendStream\x12\x1e.tertulia.v1.SendStreamRequest\x1a\x1f.tertulia.v1.SendStreamResponse(\x010\x012\xaf\x01\n" +
 	"\fTimerService\x12G\n" +
 	"\bSetTimer\x12\x1c.tertulia.v1.SetTimerRequest\x1a\x1d.tertulia.v1.SetTimerResponse\x12V\n" +
-	"\rIgnoringTimer\x12!.tertulia.v1.IgnoringTimerRequest\x1a\".tertulia.v1.IgnoringTimerResponse2\xb5\x01\n" +
+	"\rIgnoringTimer\x12!.tertulia.v1.IgnoringTimerRequest\x1a\".tertulia.v1.IgnoringTimerResponse2\x8d\x02\n" +
 	"\x0fExtendedService\x12S\n" +
 	"\fContinueRoom\x12 .tertulia.v1.ContinueRoomRequest\x1a!.tertulia.v1.ContinueRoomResponse\x12M\n" +
 	"\n" +
-	"FollowRoom\x12\x1e.tertulia.v1.FollowRoomRequest\x1a\x1f.tertulia.v1.FollowRoomResponse2\xaf\x01\n" +
+	"FollowRoom\x12\x1e.tertulia.v1.FollowRoomRequest\x1a\x1f.tertulia.v1.FollowRoomResponse\x12V\n" +
+	"\rSyncWorkspace\x12!.tertulia.v1.SyncWorkspaceRequest\x1a\".tertulia.v1.SyncWorkspaceResponse2\xaf\x01\n" +
 	"\x0fInternetService\x12P\n" +
 	"\vSetInternet\x12\x1f.tertulia.v1.SetInternetRequest\x1a .tertulia.v1.SetInternetResponse\x12J\n" +
 	"\tLinkReach\x12\x1d.tertulia.v1.LinkReachRequest\x1a\x1e.tertulia.v1.LinkReachResponse2\xd6\x01\n" +
@@ -18046,7 +18279,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 253)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 258)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                      // 0: tertulia.v1.Error
 	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
@@ -18083,234 +18316,239 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*ContinueRoomRequest)(nil),        // 32: tertulia.v1.ContinueRoomRequest
 	(*ContinueRoomResponse)(nil),       // 33: tertulia.v1.ContinueRoomResponse
 	(*FollowRoomRequest)(nil),          // 34: tertulia.v1.FollowRoomRequest
-	(*FollowRoomResponse)(nil),         // 35: tertulia.v1.FollowRoomResponse
-	(*Newcomer)(nil),                   // 36: tertulia.v1.Newcomer
-	(*Person)(nil),                     // 37: tertulia.v1.Person
-	(*Reader)(nil),                     // 38: tertulia.v1.Reader
-	(*RoomSettings)(nil),               // 39: tertulia.v1.RoomSettings
-	(*Merge)(nil),                      // 40: tertulia.v1.Merge
-	(*Link)(nil),                       // 41: tertulia.v1.Link
-	(*Turn)(nil),                       // 42: tertulia.v1.Turn
-	(*Member)(nil),                     // 43: tertulia.v1.Member
-	(*Peer)(nil),                       // 44: tertulia.v1.Peer
-	(*Relaying)(nil),                   // 45: tertulia.v1.Relaying
-	(*Replica)(nil),                    // 46: tertulia.v1.Replica
-	(*RoomStatus)(nil),                 // 47: tertulia.v1.RoomStatus
-	(*JoinUserRequest)(nil),            // 48: tertulia.v1.JoinUserRequest
-	(*JoinUserResponse)(nil),           // 49: tertulia.v1.JoinUserResponse
-	(*SendMessageRequest)(nil),         // 50: tertulia.v1.SendMessageRequest
-	(*SendMessageResponse)(nil),        // 51: tertulia.v1.SendMessageResponse
-	(*SendMessagesRequest)(nil),        // 52: tertulia.v1.SendMessagesRequest
-	(*SendMessagesResponse)(nil),       // 53: tertulia.v1.SendMessagesResponse
-	(*SendStreamRequest)(nil),          // 54: tertulia.v1.SendStreamRequest
-	(*SendStreamResponse)(nil),         // 55: tertulia.v1.SendStreamResponse
-	(*Outcome)(nil),                    // 56: tertulia.v1.Outcome
-	(*Cursor)(nil),                     // 57: tertulia.v1.Cursor
-	(*MessagesRequest)(nil),            // 58: tertulia.v1.MessagesRequest
-	(*Attached)(nil),                   // 59: tertulia.v1.Attached
-	(*CaughtUp)(nil),                   // 60: tertulia.v1.CaughtUp
-	(*MessagesResponse)(nil),           // 61: tertulia.v1.MessagesResponse
-	(*ConfirmReadRequest)(nil),         // 62: tertulia.v1.ConfirmReadRequest
-	(*ConfirmReadResponse)(nil),        // 63: tertulia.v1.ConfirmReadResponse
-	(*LeaveUserRequest)(nil),           // 64: tertulia.v1.LeaveUserRequest
-	(*LeaveUserResponse)(nil),          // 65: tertulia.v1.LeaveUserResponse
-	(*HistoryRequest)(nil),             // 66: tertulia.v1.HistoryRequest
-	(*HistoryResponse)(nil),            // 67: tertulia.v1.HistoryResponse
-	(*ConfirmationsRequest)(nil),       // 68: tertulia.v1.ConfirmationsRequest
-	(*Confirmation)(nil),               // 69: tertulia.v1.Confirmation
-	(*ConfirmationsResponse)(nil),      // 70: tertulia.v1.ConfirmationsResponse
-	(*ReadersRequest)(nil),             // 71: tertulia.v1.ReadersRequest
-	(*ReadersResponse)(nil),            // 72: tertulia.v1.ReadersResponse
-	(*Parent)(nil),                     // 73: tertulia.v1.Parent
-	(*PinsRequest)(nil),                // 74: tertulia.v1.PinsRequest
-	(*PinsResponse)(nil),               // 75: tertulia.v1.PinsResponse
-	(*HideRequest)(nil),                // 76: tertulia.v1.HideRequest
-	(*HideResponse)(nil),               // 77: tertulia.v1.HideResponse
-	(*InfoRequest)(nil),                // 78: tertulia.v1.InfoRequest
-	(*InfoResponse)(nil),               // 79: tertulia.v1.InfoResponse
-	(*RenameRoomRequest)(nil),          // 80: tertulia.v1.RenameRoomRequest
-	(*RenameRoomResponse)(nil),         // 81: tertulia.v1.RenameRoomResponse
-	(*SetRoomSettingsRequest)(nil),     // 82: tertulia.v1.SetRoomSettingsRequest
-	(*SetRoomSettingsResponse)(nil),    // 83: tertulia.v1.SetRoomSettingsResponse
-	(*TypingRequest)(nil),              // 84: tertulia.v1.TypingRequest
-	(*TypingResponse)(nil),             // 85: tertulia.v1.TypingResponse
-	(*NearbyRoom)(nil),                 // 86: tertulia.v1.NearbyRoom
-	(*NearbyRequest)(nil),              // 87: tertulia.v1.NearbyRequest
-	(*NearbyResponse)(nil),             // 88: tertulia.v1.NearbyResponse
-	(*SearchRequest)(nil),              // 89: tertulia.v1.SearchRequest
-	(*SearchResponse)(nil),             // 90: tertulia.v1.SearchResponse
-	(*CompareRequest)(nil),             // 91: tertulia.v1.CompareRequest
-	(*CompareResponse)(nil),            // 92: tertulia.v1.CompareResponse
-	(*SetBlockedRequest)(nil),          // 93: tertulia.v1.SetBlockedRequest
-	(*SetBlockedResponse)(nil),         // 94: tertulia.v1.SetBlockedResponse
-	(*OpenDirectRequest)(nil),          // 95: tertulia.v1.OpenDirectRequest
-	(*OpenDirectResponse)(nil),         // 96: tertulia.v1.OpenDirectResponse
-	(*AnswerRequestRequest)(nil),       // 97: tertulia.v1.AnswerRequestRequest
-	(*AnswerRequestResponse)(nil),      // 98: tertulia.v1.AnswerRequestResponse
-	(*SetVerifiedRequest)(nil),         // 99: tertulia.v1.SetVerifiedRequest
-	(*SetVerifiedResponse)(nil),        // 100: tertulia.v1.SetVerifiedResponse
-	(*MembersRequest)(nil),             // 101: tertulia.v1.MembersRequest
-	(*MembersResponse)(nil),            // 102: tertulia.v1.MembersResponse
-	(*RoomsRequest)(nil),               // 103: tertulia.v1.RoomsRequest
-	(*RoomsResponse)(nil),              // 104: tertulia.v1.RoomsResponse
-	(*RoomRequest)(nil),                // 105: tertulia.v1.RoomRequest
-	(*RoomResponse)(nil),               // 106: tertulia.v1.RoomResponse
-	(*CreateRoomRequest)(nil),          // 107: tertulia.v1.CreateRoomRequest
-	(*CreateRoomResponse)(nil),         // 108: tertulia.v1.CreateRoomResponse
-	(*JoinRoomRequest)(nil),            // 109: tertulia.v1.JoinRoomRequest
-	(*JoinRoomResponse)(nil),           // 110: tertulia.v1.JoinRoomResponse
-	(*LeaveRoomRequest)(nil),           // 111: tertulia.v1.LeaveRoomRequest
-	(*LeaveRoomResponse)(nil),          // 112: tertulia.v1.LeaveRoomResponse
-	(*RemoveMemberRequest)(nil),        // 113: tertulia.v1.RemoveMemberRequest
-	(*RemoveMemberResponse)(nil),       // 114: tertulia.v1.RemoveMemberResponse
-	(*PromoteMemberRequest)(nil),       // 115: tertulia.v1.PromoteMemberRequest
-	(*PromoteMemberResponse)(nil),      // 116: tertulia.v1.PromoteMemberResponse
-	(*DemoteMemberRequest)(nil),        // 117: tertulia.v1.DemoteMemberRequest
-	(*DemoteMemberResponse)(nil),       // 118: tertulia.v1.DemoteMemberResponse
-	(*AcceptNewcomerRequest)(nil),      // 119: tertulia.v1.AcceptNewcomerRequest
-	(*AcceptNewcomerResponse)(nil),     // 120: tertulia.v1.AcceptNewcomerResponse
-	(*RefuseNewcomerRequest)(nil),      // 121: tertulia.v1.RefuseNewcomerRequest
-	(*RefuseNewcomerResponse)(nil),     // 122: tertulia.v1.RefuseNewcomerResponse
-	(*SetRuleRequest)(nil),             // 123: tertulia.v1.SetRuleRequest
-	(*SetRuleResponse)(nil),            // 124: tertulia.v1.SetRuleResponse
-	(*SetRoomDescriptionRequest)(nil),  // 125: tertulia.v1.SetRoomDescriptionRequest
-	(*SetRoomDescriptionResponse)(nil), // 126: tertulia.v1.SetRoomDescriptionResponse
-	(*SetRoomPictureRequest)(nil),      // 127: tertulia.v1.SetRoomPictureRequest
-	(*SetRoomPictureResponse)(nil),     // 128: tertulia.v1.SetRoomPictureResponse
-	(*SetTimerRequest)(nil),            // 129: tertulia.v1.SetTimerRequest
-	(*SetTimerResponse)(nil),           // 130: tertulia.v1.SetTimerResponse
-	(*SetInternetRequest)(nil),         // 131: tertulia.v1.SetInternetRequest
-	(*SetInternetResponse)(nil),        // 132: tertulia.v1.SetInternetResponse
-	(*LinkReachRequest)(nil),           // 133: tertulia.v1.LinkReachRequest
-	(*LinkReachResponse)(nil),          // 134: tertulia.v1.LinkReachResponse
-	(*IgnoringTimerRequest)(nil),       // 135: tertulia.v1.IgnoringTimerRequest
-	(*IgnoringTimerResponse)(nil),      // 136: tertulia.v1.IgnoringTimerResponse
-	(*SwitchRoomRequest)(nil),          // 137: tertulia.v1.SwitchRoomRequest
-	(*SwitchRoomResponse)(nil),         // 138: tertulia.v1.SwitchRoomResponse
-	(*RecoverRoomRequest)(nil),         // 139: tertulia.v1.RecoverRoomRequest
-	(*RecoverRoomResponse)(nil),        // 140: tertulia.v1.RecoverRoomResponse
-	(*InviteRequest)(nil),              // 141: tertulia.v1.InviteRequest
-	(*InviteResponse)(nil),             // 142: tertulia.v1.InviteResponse
-	(*OpenInvite)(nil),                 // 143: tertulia.v1.OpenInvite
-	(*ListInvitesRequest)(nil),         // 144: tertulia.v1.ListInvitesRequest
-	(*ListInvitesResponse)(nil),        // 145: tertulia.v1.ListInvitesResponse
-	(*RevokeInviteRequest)(nil),        // 146: tertulia.v1.RevokeInviteRequest
-	(*RevokeInviteResponse)(nil),       // 147: tertulia.v1.RevokeInviteResponse
-	(*Device)(nil),                     // 148: tertulia.v1.Device
-	(*DevicesRequest)(nil),             // 149: tertulia.v1.DevicesRequest
-	(*DevicesResponse)(nil),            // 150: tertulia.v1.DevicesResponse
-	(*LinkCodeRequest)(nil),            // 151: tertulia.v1.LinkCodeRequest
-	(*LinkCodeResponse)(nil),           // 152: tertulia.v1.LinkCodeResponse
-	(*LinkDeviceRequest)(nil),          // 153: tertulia.v1.LinkDeviceRequest
-	(*LinkDeviceResponse)(nil),         // 154: tertulia.v1.LinkDeviceResponse
-	(*RemoveDeviceRequest)(nil),        // 155: tertulia.v1.RemoveDeviceRequest
-	(*RemoveDeviceResponse)(nil),       // 156: tertulia.v1.RemoveDeviceResponse
-	(*OpenGrant)(nil),                  // 157: tertulia.v1.OpenGrant
-	(*GrantRequest)(nil),               // 158: tertulia.v1.GrantRequest
-	(*GrantResponse)(nil),              // 159: tertulia.v1.GrantResponse
-	(*ListGrantsRequest)(nil),          // 160: tertulia.v1.ListGrantsRequest
-	(*ListGrantsResponse)(nil),         // 161: tertulia.v1.ListGrantsResponse
-	(*RevokeGrantRequest)(nil),         // 162: tertulia.v1.RevokeGrantRequest
-	(*RevokeGrantResponse)(nil),        // 163: tertulia.v1.RevokeGrantResponse
-	(*StatusRequest)(nil),              // 164: tertulia.v1.StatusRequest
-	(*StatusResponse)(nil),             // 165: tertulia.v1.StatusResponse
-	(*Warning)(nil),                    // 166: tertulia.v1.Warning
-	(*ViewRequest)(nil),                // 167: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),               // 168: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),             // 169: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),            // 170: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),                // 171: tertulia.v1.PageRequest
-	(*PageResponse)(nil),               // 172: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),               // 173: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),              // 174: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),              // 175: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),             // 176: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),         // 177: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),        // 178: tertulia.v1.SetUsernameResponse
-	(*SetPortraitRequest)(nil),         // 179: tertulia.v1.SetPortraitRequest
-	(*SetPortraitResponse)(nil),        // 180: tertulia.v1.SetPortraitResponse
-	(*PortraitRequest)(nil),            // 181: tertulia.v1.PortraitRequest
-	(*PortraitResponse)(nil),           // 182: tertulia.v1.PortraitResponse
-	(*PortraitInfo)(nil),               // 183: tertulia.v1.PortraitInfo
-	(*MarkReadRequest)(nil),            // 184: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),           // 185: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),              // 186: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),             // 187: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),              // 188: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),             // 189: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),              // 190: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),             // 191: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),              // 192: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),             // 193: tertulia.v1.BackupResponse
-	(*PhoneAddress)(nil),               // 194: tertulia.v1.PhoneAddress
-	(*Visitor)(nil),                    // 195: tertulia.v1.Visitor
-	(*OpenPhonesRequest)(nil),          // 196: tertulia.v1.OpenPhonesRequest
-	(*OpenPhonesResponse)(nil),         // 197: tertulia.v1.OpenPhonesResponse
-	(*ListPhoneAddressesRequest)(nil),  // 198: tertulia.v1.ListPhoneAddressesRequest
-	(*ListPhoneAddressesResponse)(nil), // 199: tertulia.v1.ListPhoneAddressesResponse
-	(*RevokePhonesRequest)(nil),        // 200: tertulia.v1.RevokePhonesRequest
-	(*RevokePhonesResponse)(nil),       // 201: tertulia.v1.RevokePhonesResponse
-	(*Claim)(nil),                      // 202: tertulia.v1.Claim
-	(*ConfirmClaimRequest)(nil),        // 203: tertulia.v1.ConfirmClaimRequest
-	(*ConfirmClaimResponse)(nil),       // 204: tertulia.v1.ConfirmClaimResponse
-	(*SignOutRequest)(nil),             // 205: tertulia.v1.SignOutRequest
-	(*SignOutResponse)(nil),            // 206: tertulia.v1.SignOutResponse
-	(*RefuseClaimRequest)(nil),         // 207: tertulia.v1.RefuseClaimRequest
-	(*RefuseClaimResponse)(nil),        // 208: tertulia.v1.RefuseClaimResponse
-	(*MergePeopleRequest)(nil),         // 209: tertulia.v1.MergePeopleRequest
-	(*MergePeopleResponse)(nil),        // 210: tertulia.v1.MergePeopleResponse
-	(*OfferInstallersRequest)(nil),     // 211: tertulia.v1.OfferInstallersRequest
-	(*OfferInstallersResponse)(nil),    // 212: tertulia.v1.OfferInstallersResponse
-	(*CardSpec)(nil),                   // 213: tertulia.v1.CardSpec
-	(*RollEntry)(nil),                  // 214: tertulia.v1.RollEntry
-	(*Roll)(nil),                       // 215: tertulia.v1.Roll
-	(*Tally)(nil),                      // 216: tertulia.v1.Tally
-	(*Ballot)(nil),                     // 217: tertulia.v1.Ballot
-	(*Teller)(nil),                     // 218: tertulia.v1.Teller
-	(*Move)(nil),                       // 219: tertulia.v1.Move
-	(*Card)(nil),                       // 220: tertulia.v1.Card
-	(*CardItem)(nil),                   // 221: tertulia.v1.CardItem
-	(*CardsRequest)(nil),               // 222: tertulia.v1.CardsRequest
-	(*CardsResponse)(nil),              // 223: tertulia.v1.CardsResponse
-	(*MinutesRequest)(nil),             // 224: tertulia.v1.MinutesRequest
-	(*MinutesResponse)(nil),            // 225: tertulia.v1.MinutesResponse
-	(*Mailbox)(nil),                    // 226: tertulia.v1.Mailbox
-	(*AddMailboxRequest)(nil),          // 227: tertulia.v1.AddMailboxRequest
-	(*AddMailboxResponse)(nil),         // 228: tertulia.v1.AddMailboxResponse
-	(*ListMailboxesRequest)(nil),       // 229: tertulia.v1.ListMailboxesRequest
-	(*ListMailboxesResponse)(nil),      // 230: tertulia.v1.ListMailboxesResponse
-	(*RemoveMailboxRequest)(nil),       // 231: tertulia.v1.RemoveMailboxRequest
-	(*RemoveMailboxResponse)(nil),      // 232: tertulia.v1.RemoveMailboxResponse
-	(*SettleRequest)(nil),              // 233: tertulia.v1.SettleRequest
-	(*SettleResponse)(nil),             // 234: tertulia.v1.SettleResponse
-	(*MailboxLink)(nil),                // 235: tertulia.v1.MailboxLink
-	(*MailboxLimits)(nil),              // 236: tertulia.v1.MailboxLimits
-	(*MailboxStatus)(nil),              // 237: tertulia.v1.MailboxStatus
-	(*KeptRoom)(nil),                   // 238: tertulia.v1.KeptRoom
-	(*NewMailboxLinkRequest)(nil),      // 239: tertulia.v1.NewMailboxLinkRequest
-	(*NewMailboxLinkResponse)(nil),     // 240: tertulia.v1.NewMailboxLinkResponse
-	(*ListMailboxLinksRequest)(nil),    // 241: tertulia.v1.ListMailboxLinksRequest
-	(*ListMailboxLinksResponse)(nil),   // 242: tertulia.v1.ListMailboxLinksResponse
-	(*RevokeMailboxLinkRequest)(nil),   // 243: tertulia.v1.RevokeMailboxLinkRequest
-	(*RevokeMailboxLinkResponse)(nil),  // 244: tertulia.v1.RevokeMailboxLinkResponse
-	(*SetMailboxLimitsRequest)(nil),    // 245: tertulia.v1.SetMailboxLimitsRequest
-	(*SetMailboxLimitsResponse)(nil),   // 246: tertulia.v1.SetMailboxLimitsResponse
-	(*DropKeptRoomRequest)(nil),        // 247: tertulia.v1.DropKeptRoomRequest
-	(*DropKeptRoomResponse)(nil),       // 248: tertulia.v1.DropKeptRoomResponse
-	nil,                                // 249: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                                // 250: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                                // 251: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                                // 252: tertulia.v1.ChangesResponse.RoomsEntry
+	(*Workspace)(nil),                  // 35: tertulia.v1.Workspace
+	(*RoomFolder)(nil),                 // 36: tertulia.v1.RoomFolder
+	(*SyncWorkspaceRequest)(nil),       // 37: tertulia.v1.SyncWorkspaceRequest
+	(*SyncWorkspaceResponse)(nil),      // 38: tertulia.v1.SyncWorkspaceResponse
+	(*FollowRoomResponse)(nil),         // 39: tertulia.v1.FollowRoomResponse
+	(*Newcomer)(nil),                   // 40: tertulia.v1.Newcomer
+	(*Person)(nil),                     // 41: tertulia.v1.Person
+	(*Reader)(nil),                     // 42: tertulia.v1.Reader
+	(*RoomSettings)(nil),               // 43: tertulia.v1.RoomSettings
+	(*Merge)(nil),                      // 44: tertulia.v1.Merge
+	(*Link)(nil),                       // 45: tertulia.v1.Link
+	(*Turn)(nil),                       // 46: tertulia.v1.Turn
+	(*Member)(nil),                     // 47: tertulia.v1.Member
+	(*Peer)(nil),                       // 48: tertulia.v1.Peer
+	(*Relaying)(nil),                   // 49: tertulia.v1.Relaying
+	(*Replica)(nil),                    // 50: tertulia.v1.Replica
+	(*RoomStatus)(nil),                 // 51: tertulia.v1.RoomStatus
+	(*JoinUserRequest)(nil),            // 52: tertulia.v1.JoinUserRequest
+	(*JoinUserResponse)(nil),           // 53: tertulia.v1.JoinUserResponse
+	(*SendMessageRequest)(nil),         // 54: tertulia.v1.SendMessageRequest
+	(*SendMessageResponse)(nil),        // 55: tertulia.v1.SendMessageResponse
+	(*SendMessagesRequest)(nil),        // 56: tertulia.v1.SendMessagesRequest
+	(*SendMessagesResponse)(nil),       // 57: tertulia.v1.SendMessagesResponse
+	(*SendStreamRequest)(nil),          // 58: tertulia.v1.SendStreamRequest
+	(*SendStreamResponse)(nil),         // 59: tertulia.v1.SendStreamResponse
+	(*Outcome)(nil),                    // 60: tertulia.v1.Outcome
+	(*Cursor)(nil),                     // 61: tertulia.v1.Cursor
+	(*MessagesRequest)(nil),            // 62: tertulia.v1.MessagesRequest
+	(*Attached)(nil),                   // 63: tertulia.v1.Attached
+	(*CaughtUp)(nil),                   // 64: tertulia.v1.CaughtUp
+	(*MessagesResponse)(nil),           // 65: tertulia.v1.MessagesResponse
+	(*ConfirmReadRequest)(nil),         // 66: tertulia.v1.ConfirmReadRequest
+	(*ConfirmReadResponse)(nil),        // 67: tertulia.v1.ConfirmReadResponse
+	(*LeaveUserRequest)(nil),           // 68: tertulia.v1.LeaveUserRequest
+	(*LeaveUserResponse)(nil),          // 69: tertulia.v1.LeaveUserResponse
+	(*HistoryRequest)(nil),             // 70: tertulia.v1.HistoryRequest
+	(*HistoryResponse)(nil),            // 71: tertulia.v1.HistoryResponse
+	(*ConfirmationsRequest)(nil),       // 72: tertulia.v1.ConfirmationsRequest
+	(*Confirmation)(nil),               // 73: tertulia.v1.Confirmation
+	(*ConfirmationsResponse)(nil),      // 74: tertulia.v1.ConfirmationsResponse
+	(*ReadersRequest)(nil),             // 75: tertulia.v1.ReadersRequest
+	(*ReadersResponse)(nil),            // 76: tertulia.v1.ReadersResponse
+	(*Parent)(nil),                     // 77: tertulia.v1.Parent
+	(*PinsRequest)(nil),                // 78: tertulia.v1.PinsRequest
+	(*PinsResponse)(nil),               // 79: tertulia.v1.PinsResponse
+	(*HideRequest)(nil),                // 80: tertulia.v1.HideRequest
+	(*HideResponse)(nil),               // 81: tertulia.v1.HideResponse
+	(*InfoRequest)(nil),                // 82: tertulia.v1.InfoRequest
+	(*InfoResponse)(nil),               // 83: tertulia.v1.InfoResponse
+	(*RenameRoomRequest)(nil),          // 84: tertulia.v1.RenameRoomRequest
+	(*RenameRoomResponse)(nil),         // 85: tertulia.v1.RenameRoomResponse
+	(*SetRoomSettingsRequest)(nil),     // 86: tertulia.v1.SetRoomSettingsRequest
+	(*SetRoomSettingsResponse)(nil),    // 87: tertulia.v1.SetRoomSettingsResponse
+	(*TypingRequest)(nil),              // 88: tertulia.v1.TypingRequest
+	(*TypingResponse)(nil),             // 89: tertulia.v1.TypingResponse
+	(*NearbyRoom)(nil),                 // 90: tertulia.v1.NearbyRoom
+	(*NearbyRequest)(nil),              // 91: tertulia.v1.NearbyRequest
+	(*NearbyResponse)(nil),             // 92: tertulia.v1.NearbyResponse
+	(*SearchRequest)(nil),              // 93: tertulia.v1.SearchRequest
+	(*SearchResponse)(nil),             // 94: tertulia.v1.SearchResponse
+	(*CompareRequest)(nil),             // 95: tertulia.v1.CompareRequest
+	(*CompareResponse)(nil),            // 96: tertulia.v1.CompareResponse
+	(*SetBlockedRequest)(nil),          // 97: tertulia.v1.SetBlockedRequest
+	(*SetBlockedResponse)(nil),         // 98: tertulia.v1.SetBlockedResponse
+	(*OpenDirectRequest)(nil),          // 99: tertulia.v1.OpenDirectRequest
+	(*OpenDirectResponse)(nil),         // 100: tertulia.v1.OpenDirectResponse
+	(*AnswerRequestRequest)(nil),       // 101: tertulia.v1.AnswerRequestRequest
+	(*AnswerRequestResponse)(nil),      // 102: tertulia.v1.AnswerRequestResponse
+	(*SetVerifiedRequest)(nil),         // 103: tertulia.v1.SetVerifiedRequest
+	(*SetVerifiedResponse)(nil),        // 104: tertulia.v1.SetVerifiedResponse
+	(*MembersRequest)(nil),             // 105: tertulia.v1.MembersRequest
+	(*MembersResponse)(nil),            // 106: tertulia.v1.MembersResponse
+	(*RoomsRequest)(nil),               // 107: tertulia.v1.RoomsRequest
+	(*RoomsResponse)(nil),              // 108: tertulia.v1.RoomsResponse
+	(*RoomRequest)(nil),                // 109: tertulia.v1.RoomRequest
+	(*RoomResponse)(nil),               // 110: tertulia.v1.RoomResponse
+	(*CreateRoomRequest)(nil),          // 111: tertulia.v1.CreateRoomRequest
+	(*CreateRoomResponse)(nil),         // 112: tertulia.v1.CreateRoomResponse
+	(*JoinRoomRequest)(nil),            // 113: tertulia.v1.JoinRoomRequest
+	(*JoinRoomResponse)(nil),           // 114: tertulia.v1.JoinRoomResponse
+	(*LeaveRoomRequest)(nil),           // 115: tertulia.v1.LeaveRoomRequest
+	(*LeaveRoomResponse)(nil),          // 116: tertulia.v1.LeaveRoomResponse
+	(*RemoveMemberRequest)(nil),        // 117: tertulia.v1.RemoveMemberRequest
+	(*RemoveMemberResponse)(nil),       // 118: tertulia.v1.RemoveMemberResponse
+	(*PromoteMemberRequest)(nil),       // 119: tertulia.v1.PromoteMemberRequest
+	(*PromoteMemberResponse)(nil),      // 120: tertulia.v1.PromoteMemberResponse
+	(*DemoteMemberRequest)(nil),        // 121: tertulia.v1.DemoteMemberRequest
+	(*DemoteMemberResponse)(nil),       // 122: tertulia.v1.DemoteMemberResponse
+	(*AcceptNewcomerRequest)(nil),      // 123: tertulia.v1.AcceptNewcomerRequest
+	(*AcceptNewcomerResponse)(nil),     // 124: tertulia.v1.AcceptNewcomerResponse
+	(*RefuseNewcomerRequest)(nil),      // 125: tertulia.v1.RefuseNewcomerRequest
+	(*RefuseNewcomerResponse)(nil),     // 126: tertulia.v1.RefuseNewcomerResponse
+	(*SetRuleRequest)(nil),             // 127: tertulia.v1.SetRuleRequest
+	(*SetRuleResponse)(nil),            // 128: tertulia.v1.SetRuleResponse
+	(*SetRoomDescriptionRequest)(nil),  // 129: tertulia.v1.SetRoomDescriptionRequest
+	(*SetRoomDescriptionResponse)(nil), // 130: tertulia.v1.SetRoomDescriptionResponse
+	(*SetRoomPictureRequest)(nil),      // 131: tertulia.v1.SetRoomPictureRequest
+	(*SetRoomPictureResponse)(nil),     // 132: tertulia.v1.SetRoomPictureResponse
+	(*SetTimerRequest)(nil),            // 133: tertulia.v1.SetTimerRequest
+	(*SetTimerResponse)(nil),           // 134: tertulia.v1.SetTimerResponse
+	(*SetInternetRequest)(nil),         // 135: tertulia.v1.SetInternetRequest
+	(*SetInternetResponse)(nil),        // 136: tertulia.v1.SetInternetResponse
+	(*LinkReachRequest)(nil),           // 137: tertulia.v1.LinkReachRequest
+	(*LinkReachResponse)(nil),          // 138: tertulia.v1.LinkReachResponse
+	(*IgnoringTimerRequest)(nil),       // 139: tertulia.v1.IgnoringTimerRequest
+	(*IgnoringTimerResponse)(nil),      // 140: tertulia.v1.IgnoringTimerResponse
+	(*SwitchRoomRequest)(nil),          // 141: tertulia.v1.SwitchRoomRequest
+	(*SwitchRoomResponse)(nil),         // 142: tertulia.v1.SwitchRoomResponse
+	(*RecoverRoomRequest)(nil),         // 143: tertulia.v1.RecoverRoomRequest
+	(*RecoverRoomResponse)(nil),        // 144: tertulia.v1.RecoverRoomResponse
+	(*InviteRequest)(nil),              // 145: tertulia.v1.InviteRequest
+	(*InviteResponse)(nil),             // 146: tertulia.v1.InviteResponse
+	(*OpenInvite)(nil),                 // 147: tertulia.v1.OpenInvite
+	(*ListInvitesRequest)(nil),         // 148: tertulia.v1.ListInvitesRequest
+	(*ListInvitesResponse)(nil),        // 149: tertulia.v1.ListInvitesResponse
+	(*RevokeInviteRequest)(nil),        // 150: tertulia.v1.RevokeInviteRequest
+	(*RevokeInviteResponse)(nil),       // 151: tertulia.v1.RevokeInviteResponse
+	(*Device)(nil),                     // 152: tertulia.v1.Device
+	(*DevicesRequest)(nil),             // 153: tertulia.v1.DevicesRequest
+	(*DevicesResponse)(nil),            // 154: tertulia.v1.DevicesResponse
+	(*LinkCodeRequest)(nil),            // 155: tertulia.v1.LinkCodeRequest
+	(*LinkCodeResponse)(nil),           // 156: tertulia.v1.LinkCodeResponse
+	(*LinkDeviceRequest)(nil),          // 157: tertulia.v1.LinkDeviceRequest
+	(*LinkDeviceResponse)(nil),         // 158: tertulia.v1.LinkDeviceResponse
+	(*RemoveDeviceRequest)(nil),        // 159: tertulia.v1.RemoveDeviceRequest
+	(*RemoveDeviceResponse)(nil),       // 160: tertulia.v1.RemoveDeviceResponse
+	(*OpenGrant)(nil),                  // 161: tertulia.v1.OpenGrant
+	(*GrantRequest)(nil),               // 162: tertulia.v1.GrantRequest
+	(*GrantResponse)(nil),              // 163: tertulia.v1.GrantResponse
+	(*ListGrantsRequest)(nil),          // 164: tertulia.v1.ListGrantsRequest
+	(*ListGrantsResponse)(nil),         // 165: tertulia.v1.ListGrantsResponse
+	(*RevokeGrantRequest)(nil),         // 166: tertulia.v1.RevokeGrantRequest
+	(*RevokeGrantResponse)(nil),        // 167: tertulia.v1.RevokeGrantResponse
+	(*StatusRequest)(nil),              // 168: tertulia.v1.StatusRequest
+	(*StatusResponse)(nil),             // 169: tertulia.v1.StatusResponse
+	(*Warning)(nil),                    // 170: tertulia.v1.Warning
+	(*ViewRequest)(nil),                // 171: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),               // 172: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),             // 173: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),            // 174: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),                // 175: tertulia.v1.PageRequest
+	(*PageResponse)(nil),               // 176: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),               // 177: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),              // 178: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),              // 179: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),             // 180: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),         // 181: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),        // 182: tertulia.v1.SetUsernameResponse
+	(*SetPortraitRequest)(nil),         // 183: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),        // 184: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),            // 185: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),           // 186: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),               // 187: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),            // 188: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),           // 189: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),              // 190: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),             // 191: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),              // 192: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),             // 193: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),              // 194: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),             // 195: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),              // 196: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),             // 197: tertulia.v1.BackupResponse
+	(*PhoneAddress)(nil),               // 198: tertulia.v1.PhoneAddress
+	(*Visitor)(nil),                    // 199: tertulia.v1.Visitor
+	(*OpenPhonesRequest)(nil),          // 200: tertulia.v1.OpenPhonesRequest
+	(*OpenPhonesResponse)(nil),         // 201: tertulia.v1.OpenPhonesResponse
+	(*ListPhoneAddressesRequest)(nil),  // 202: tertulia.v1.ListPhoneAddressesRequest
+	(*ListPhoneAddressesResponse)(nil), // 203: tertulia.v1.ListPhoneAddressesResponse
+	(*RevokePhonesRequest)(nil),        // 204: tertulia.v1.RevokePhonesRequest
+	(*RevokePhonesResponse)(nil),       // 205: tertulia.v1.RevokePhonesResponse
+	(*Claim)(nil),                      // 206: tertulia.v1.Claim
+	(*ConfirmClaimRequest)(nil),        // 207: tertulia.v1.ConfirmClaimRequest
+	(*ConfirmClaimResponse)(nil),       // 208: tertulia.v1.ConfirmClaimResponse
+	(*SignOutRequest)(nil),             // 209: tertulia.v1.SignOutRequest
+	(*SignOutResponse)(nil),            // 210: tertulia.v1.SignOutResponse
+	(*RefuseClaimRequest)(nil),         // 211: tertulia.v1.RefuseClaimRequest
+	(*RefuseClaimResponse)(nil),        // 212: tertulia.v1.RefuseClaimResponse
+	(*MergePeopleRequest)(nil),         // 213: tertulia.v1.MergePeopleRequest
+	(*MergePeopleResponse)(nil),        // 214: tertulia.v1.MergePeopleResponse
+	(*OfferInstallersRequest)(nil),     // 215: tertulia.v1.OfferInstallersRequest
+	(*OfferInstallersResponse)(nil),    // 216: tertulia.v1.OfferInstallersResponse
+	(*CardSpec)(nil),                   // 217: tertulia.v1.CardSpec
+	(*RollEntry)(nil),                  // 218: tertulia.v1.RollEntry
+	(*Roll)(nil),                       // 219: tertulia.v1.Roll
+	(*Tally)(nil),                      // 220: tertulia.v1.Tally
+	(*Ballot)(nil),                     // 221: tertulia.v1.Ballot
+	(*Teller)(nil),                     // 222: tertulia.v1.Teller
+	(*Move)(nil),                       // 223: tertulia.v1.Move
+	(*Card)(nil),                       // 224: tertulia.v1.Card
+	(*CardItem)(nil),                   // 225: tertulia.v1.CardItem
+	(*CardsRequest)(nil),               // 226: tertulia.v1.CardsRequest
+	(*CardsResponse)(nil),              // 227: tertulia.v1.CardsResponse
+	(*MinutesRequest)(nil),             // 228: tertulia.v1.MinutesRequest
+	(*MinutesResponse)(nil),            // 229: tertulia.v1.MinutesResponse
+	(*Mailbox)(nil),                    // 230: tertulia.v1.Mailbox
+	(*AddMailboxRequest)(nil),          // 231: tertulia.v1.AddMailboxRequest
+	(*AddMailboxResponse)(nil),         // 232: tertulia.v1.AddMailboxResponse
+	(*ListMailboxesRequest)(nil),       // 233: tertulia.v1.ListMailboxesRequest
+	(*ListMailboxesResponse)(nil),      // 234: tertulia.v1.ListMailboxesResponse
+	(*RemoveMailboxRequest)(nil),       // 235: tertulia.v1.RemoveMailboxRequest
+	(*RemoveMailboxResponse)(nil),      // 236: tertulia.v1.RemoveMailboxResponse
+	(*SettleRequest)(nil),              // 237: tertulia.v1.SettleRequest
+	(*SettleResponse)(nil),             // 238: tertulia.v1.SettleResponse
+	(*MailboxLink)(nil),                // 239: tertulia.v1.MailboxLink
+	(*MailboxLimits)(nil),              // 240: tertulia.v1.MailboxLimits
+	(*MailboxStatus)(nil),              // 241: tertulia.v1.MailboxStatus
+	(*KeptRoom)(nil),                   // 242: tertulia.v1.KeptRoom
+	(*NewMailboxLinkRequest)(nil),      // 243: tertulia.v1.NewMailboxLinkRequest
+	(*NewMailboxLinkResponse)(nil),     // 244: tertulia.v1.NewMailboxLinkResponse
+	(*ListMailboxLinksRequest)(nil),    // 245: tertulia.v1.ListMailboxLinksRequest
+	(*ListMailboxLinksResponse)(nil),   // 246: tertulia.v1.ListMailboxLinksResponse
+	(*RevokeMailboxLinkRequest)(nil),   // 247: tertulia.v1.RevokeMailboxLinkRequest
+	(*RevokeMailboxLinkResponse)(nil),  // 248: tertulia.v1.RevokeMailboxLinkResponse
+	(*SetMailboxLimitsRequest)(nil),    // 249: tertulia.v1.SetMailboxLimitsRequest
+	(*SetMailboxLimitsResponse)(nil),   // 250: tertulia.v1.SetMailboxLimitsResponse
+	(*DropKeptRoomRequest)(nil),        // 251: tertulia.v1.DropKeptRoomRequest
+	(*DropKeptRoomResponse)(nil),       // 252: tertulia.v1.DropKeptRoomResponse
+	nil,                                // 253: tertulia.v1.Workspace.DraftsEntry
+	nil,                                // 254: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 255: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 256: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 257: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
 	1,   // 1: tertulia.v1.Error.hint_phrase:type_name -> tertulia.v1.Phrase
 	27,  // 2: tertulia.v1.Message.change:type_name -> tertulia.v1.Change
-	37,  // 3: tertulia.v1.Message.deleted_by:type_name -> tertulia.v1.Person
+	41,  // 3: tertulia.v1.Message.deleted_by:type_name -> tertulia.v1.Person
 	25,  // 4: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	4,   // 5: tertulia.v1.Message.file:type_name -> tertulia.v1.File
-	37,  // 6: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
-	220, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
+	41,  // 6: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
+	224, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
 	3,   // 8: tertulia.v1.Message.link_preview:type_name -> tertulia.v1.LinkPreview
 	15,  // 9: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
 	16,  // 10: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
@@ -18318,315 +18556,322 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	18,  // 12: tertulia.v1.ClearFilesResponse.cleared:type_name -> tertulia.v1.Cleared
 	17,  // 13: tertulia.v1.SetFileLimitsRequest.limits:type_name -> tertulia.v1.FileLimits
 	18,  // 14: tertulia.v1.SetFileLimitsResponse.cleared:type_name -> tertulia.v1.Cleared
-	37,  // 15: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
+	41,  // 15: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
 	29,  // 16: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
 	2,   // 17: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
 	28,  // 18: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
-	38,  // 19: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
-	37,  // 20: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
-	39,  // 21: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
-	40,  // 22: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
-	38,  // 23: tertulia.v1.RoomInfo.read_elsewhere:type_name -> tertulia.v1.Reader
-	36,  // 24: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
-	36,  // 25: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
-	37,  // 26: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	226, // 27: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
-	202, // 28: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
+	42,  // 19: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
+	41,  // 20: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
+	43,  // 21: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
+	44,  // 22: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
+	42,  // 23: tertulia.v1.RoomInfo.read_elsewhere:type_name -> tertulia.v1.Reader
+	40,  // 24: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
+	40,  // 25: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
+	41,  // 26: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
+	230, // 27: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	206, // 28: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
 	31,  // 29: tertulia.v1.RoomInfo.offers:type_name -> tertulia.v1.Offer
 	30,  // 30: tertulia.v1.ContinueRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	30,  // 31: tertulia.v1.FollowRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	37,  // 32: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
-	37,  // 33: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	249, // 34: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
-	46,  // 35: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
-	41,  // 36: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
-	42,  // 37: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	250, // 38: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	213, // 39: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	219, // 40: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
-	3,   // 41: tertulia.v1.SendMessageRequest.link_preview:type_name -> tertulia.v1.LinkPreview
-	50,  // 42: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	56,  // 43: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	50,  // 44: tertulia.v1.SendStreamRequest.message:type_name -> tertulia.v1.SendMessageRequest
-	56,  // 45: tertulia.v1.SendStreamResponse.outcome:type_name -> tertulia.v1.Outcome
-	51,  // 46: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
-	0,   // 47: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	57,  // 48: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	59,  // 49: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
-	2,   // 50: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	60,  // 51: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	38,  // 52: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
-	2,   // 53: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 54: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	37,  // 55: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	69,  // 56: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	38,  // 57: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
-	2,   // 58: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 59: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	43,  // 60: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	73,  // 61: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	37,  // 62: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	26,  // 63: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	39,  // 64: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	86,  // 65: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
-	2,   // 66: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	37,  // 67: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	30,  // 68: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
-	43,  // 69: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	30,  // 70: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	30,  // 71: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	30,  // 72: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	30,  // 73: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	143, // 74: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	148, // 75: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	157, // 76: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	157, // 77: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	44,  // 78: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	47,  // 79: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	251, // 80: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	45,  // 81: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	166, // 82: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	237, // 83: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
-	30,  // 84: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	44,  // 85: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	183, // 86: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	37,  // 87: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	166, // 88: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	252, // 89: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	2,   // 90: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 91: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 92: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	30,  // 93: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	28,  // 94: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	195, // 95: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
-	37,  // 96: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	194, // 97: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	194, // 98: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	214, // 99: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
-	37,  // 100: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
-	214, // 101: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
-	217, // 102: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
-	218, // 103: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
-	37,  // 104: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
-	217, // 105: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
-	217, // 106: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
-	37,  // 107: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
-	214, // 108: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
-	213, // 109: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	37,  // 110: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	221, // 111: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	37,  // 112: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	37,  // 113: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	215, // 114: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
-	216, // 115: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
-	37,  // 116: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	37,  // 117: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	220, // 118: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	226, // 119: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	226, // 120: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	236, // 121: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	238, // 122: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	236, // 123: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	235, // 124: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	235, // 125: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	236, // 126: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	48,  // 127: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	50,  // 128: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	52,  // 129: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	5,   // 130: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	7,   // 131: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	9,   // 132: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	23,  // 133: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	58,  // 134: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	62,  // 135: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	64,  // 136: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	66,  // 137: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	68,  // 138: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	71,  // 139: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	89,  // 140: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	101, // 141: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	91,  // 142: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	99,  // 143: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	93,  // 144: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	95,  // 145: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	97,  // 146: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	103, // 147: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	105, // 148: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	107, // 149: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	109, // 150: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	111, // 151: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	11,  // 152: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	13,  // 153: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	19,  // 154: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	21,  // 155: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	113, // 156: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	115, // 157: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	117, // 158: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	119, // 159: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	121, // 160: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	123, // 161: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	137, // 162: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	139, // 163: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	141, // 164: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	144, // 165: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	146, // 166: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	149, // 167: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	151, // 168: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	153, // 169: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	155, // 170: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	158, // 171: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	160, // 172: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	162, // 173: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	164, // 174: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	167, // 175: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	169, // 176: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	171, // 177: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	173, // 178: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	175, // 179: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	177, // 180: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	179, // 181: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	181, // 182: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	184, // 183: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	78,  // 184: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	74,  // 185: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	76,  // 186: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	80,  // 187: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	82,  // 188: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	84,  // 189: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	87,  // 190: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	192, // 191: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	186, // 192: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	188, // 193: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	190, // 194: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	196, // 195: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	198, // 196: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	200, // 197: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	211, // 198: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	203, // 199: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
-	207, // 200: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
-	209, // 201: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
-	205, // 202: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
-	54,  // 203: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
-	129, // 204: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
-	135, // 205: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
-	32,  // 206: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
-	34,  // 207: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
-	131, // 208: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
-	133, // 209: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
-	125, // 210: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
-	127, // 211: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
-	222, // 212: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	224, // 213: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	227, // 214: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	229, // 215: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	231, // 216: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	233, // 217: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	239, // 218: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	241, // 219: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	243, // 220: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	245, // 221: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	247, // 222: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	49,  // 223: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	51,  // 224: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	53,  // 225: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	6,   // 226: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	8,   // 227: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	10,  // 228: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	24,  // 229: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	61,  // 230: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	63,  // 231: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	65,  // 232: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	67,  // 233: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	70,  // 234: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	72,  // 235: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	90,  // 236: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	102, // 237: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	92,  // 238: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	100, // 239: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	94,  // 240: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	96,  // 241: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	98,  // 242: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	104, // 243: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	106, // 244: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	108, // 245: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	110, // 246: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	112, // 247: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	12,  // 248: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	14,  // 249: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	20,  // 250: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	22,  // 251: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	114, // 252: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	116, // 253: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	118, // 254: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	120, // 255: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	122, // 256: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	124, // 257: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	138, // 258: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	140, // 259: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	142, // 260: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	145, // 261: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	147, // 262: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	150, // 263: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	152, // 264: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	154, // 265: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	156, // 266: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	159, // 267: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	161, // 268: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	163, // 269: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	165, // 270: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	168, // 271: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	170, // 272: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	172, // 273: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	174, // 274: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	176, // 275: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	178, // 276: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	180, // 277: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	182, // 278: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	185, // 279: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	79,  // 280: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	75,  // 281: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	77,  // 282: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	81,  // 283: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	83,  // 284: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	85,  // 285: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	88,  // 286: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	193, // 287: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	187, // 288: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	189, // 289: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	191, // 290: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	197, // 291: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	199, // 292: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	201, // 293: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	212, // 294: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	204, // 295: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
-	208, // 296: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
-	210, // 297: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
-	206, // 298: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
-	55,  // 299: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
-	130, // 300: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
-	136, // 301: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
-	33,  // 302: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
-	35,  // 303: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
-	132, // 304: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
-	134, // 305: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
-	126, // 306: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
-	128, // 307: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
-	223, // 308: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	225, // 309: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	228, // 310: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	230, // 311: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	232, // 312: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	234, // 313: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	240, // 314: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	242, // 315: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	244, // 316: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	246, // 317: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	248, // 318: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	223, // [223:319] is the sub-list for method output_type
-	127, // [127:223] is the sub-list for method input_type
-	127, // [127:127] is the sub-list for extension type_name
-	127, // [127:127] is the sub-list for extension extendee
-	0,   // [0:127] is the sub-list for field type_name
+	253, // 31: tertulia.v1.Workspace.drafts:type_name -> tertulia.v1.Workspace.DraftsEntry
+	36,  // 32: tertulia.v1.Workspace.folders:type_name -> tertulia.v1.RoomFolder
+	35,  // 33: tertulia.v1.SyncWorkspaceRequest.base:type_name -> tertulia.v1.Workspace
+	35,  // 34: tertulia.v1.SyncWorkspaceRequest.edited:type_name -> tertulia.v1.Workspace
+	35,  // 35: tertulia.v1.SyncWorkspaceResponse.workspace:type_name -> tertulia.v1.Workspace
+	30,  // 36: tertulia.v1.FollowRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	41,  // 37: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
+	41,  // 38: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
+	254, // 39: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	50,  // 40: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
+	45,  // 41: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
+	46,  // 42: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
+	255, // 43: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	217, // 44: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	223, // 45: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	3,   // 46: tertulia.v1.SendMessageRequest.link_preview:type_name -> tertulia.v1.LinkPreview
+	54,  // 47: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	60,  // 48: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	54,  // 49: tertulia.v1.SendStreamRequest.message:type_name -> tertulia.v1.SendMessageRequest
+	60,  // 50: tertulia.v1.SendStreamResponse.outcome:type_name -> tertulia.v1.Outcome
+	55,  // 51: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	0,   // 52: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
+	61,  // 53: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	63,  // 54: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	2,   // 55: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
+	64,  // 56: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	42,  // 57: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	2,   // 58: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 59: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
+	41,  // 60: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	73,  // 61: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	42,  // 62: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	2,   // 63: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 64: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
+	47,  // 65: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	77,  // 66: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	41,  // 67: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	26,  // 68: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	43,  // 69: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	90,  // 70: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	2,   // 71: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
+	41,  // 72: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	30,  // 73: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
+	47,  // 74: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	30,  // 75: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	30,  // 76: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	30,  // 77: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	30,  // 78: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	147, // 79: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	152, // 80: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	161, // 81: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	161, // 82: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	48,  // 83: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	51,  // 84: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	256, // 85: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	49,  // 86: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	170, // 87: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	241, // 88: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	30,  // 89: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	48,  // 90: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	187, // 91: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	41,  // 92: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	170, // 93: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	257, // 94: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	2,   // 95: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 96: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 97: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	30,  // 98: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	28,  // 99: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	199, // 100: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	41,  // 101: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	198, // 102: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	198, // 103: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	218, // 104: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
+	41,  // 105: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
+	218, // 106: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
+	221, // 107: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
+	222, // 108: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
+	41,  // 109: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
+	221, // 110: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
+	221, // 111: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
+	41,  // 112: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
+	218, // 113: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
+	217, // 114: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	41,  // 115: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	225, // 116: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	41,  // 117: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	41,  // 118: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	219, // 119: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
+	220, // 120: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
+	41,  // 121: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	41,  // 122: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	224, // 123: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	230, // 124: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	230, // 125: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	240, // 126: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	242, // 127: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	240, // 128: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	239, // 129: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	239, // 130: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	240, // 131: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	52,  // 132: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	54,  // 133: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	56,  // 134: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	5,   // 135: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	7,   // 136: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	9,   // 137: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	23,  // 138: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	62,  // 139: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	66,  // 140: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	68,  // 141: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	70,  // 142: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	72,  // 143: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	75,  // 144: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	93,  // 145: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	105, // 146: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	95,  // 147: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	103, // 148: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	97,  // 149: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	99,  // 150: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	101, // 151: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	107, // 152: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	109, // 153: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	111, // 154: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	113, // 155: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	115, // 156: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	11,  // 157: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	13,  // 158: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	19,  // 159: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	21,  // 160: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	117, // 161: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	119, // 162: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	121, // 163: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	123, // 164: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	125, // 165: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	127, // 166: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	141, // 167: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	143, // 168: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	145, // 169: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	148, // 170: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	150, // 171: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	153, // 172: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	155, // 173: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	157, // 174: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	159, // 175: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	162, // 176: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	164, // 177: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	166, // 178: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	168, // 179: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	171, // 180: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	173, // 181: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	175, // 182: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	177, // 183: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	179, // 184: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	181, // 185: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	183, // 186: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	185, // 187: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	188, // 188: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	82,  // 189: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	78,  // 190: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	80,  // 191: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	84,  // 192: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	86,  // 193: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	88,  // 194: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	91,  // 195: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	196, // 196: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	190, // 197: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	192, // 198: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	194, // 199: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	200, // 200: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	202, // 201: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	204, // 202: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	215, // 203: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	207, // 204: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	211, // 205: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	213, // 206: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	209, // 207: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
+	58,  // 208: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
+	133, // 209: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
+	139, // 210: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
+	32,  // 211: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
+	34,  // 212: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
+	37,  // 213: tertulia.v1.ExtendedService.SyncWorkspace:input_type -> tertulia.v1.SyncWorkspaceRequest
+	135, // 214: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
+	137, // 215: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
+	129, // 216: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
+	131, // 217: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
+	226, // 218: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	228, // 219: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	231, // 220: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	233, // 221: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	235, // 222: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	237, // 223: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	243, // 224: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	245, // 225: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	247, // 226: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	249, // 227: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	251, // 228: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	53,  // 229: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	55,  // 230: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	57,  // 231: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	6,   // 232: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	8,   // 233: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	10,  // 234: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	24,  // 235: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	65,  // 236: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	67,  // 237: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	69,  // 238: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	71,  // 239: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	74,  // 240: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	76,  // 241: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	94,  // 242: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	106, // 243: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	96,  // 244: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	104, // 245: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	98,  // 246: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	100, // 247: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	102, // 248: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	108, // 249: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	110, // 250: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	112, // 251: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	114, // 252: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	116, // 253: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	12,  // 254: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	14,  // 255: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	20,  // 256: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	22,  // 257: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	118, // 258: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	120, // 259: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	122, // 260: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	124, // 261: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	126, // 262: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	128, // 263: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	142, // 264: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	144, // 265: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	146, // 266: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	149, // 267: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	151, // 268: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	154, // 269: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	156, // 270: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	158, // 271: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	160, // 272: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	163, // 273: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	165, // 274: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	167, // 275: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	169, // 276: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	172, // 277: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	174, // 278: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	176, // 279: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	178, // 280: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	180, // 281: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	182, // 282: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	184, // 283: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	186, // 284: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	189, // 285: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	83,  // 286: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	79,  // 287: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	81,  // 288: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	85,  // 289: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	87,  // 290: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	89,  // 291: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	92,  // 292: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	197, // 293: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	191, // 294: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	193, // 295: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	195, // 296: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	201, // 297: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	203, // 298: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	205, // 299: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	216, // 300: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	208, // 301: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	212, // 302: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	214, // 303: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	210, // 304: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
+	59,  // 305: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
+	134, // 306: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
+	140, // 307: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
+	33,  // 308: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
+	39,  // 309: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
+	38,  // 310: tertulia.v1.ExtendedService.SyncWorkspace:output_type -> tertulia.v1.SyncWorkspaceResponse
+	136, // 311: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
+	138, // 312: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
+	130, // 313: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
+	132, // 314: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
+	227, // 315: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	229, // 316: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	232, // 317: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	234, // 318: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	236, // 319: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	238, // 320: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	244, // 321: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	246, // 322: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	248, // 323: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	250, // 324: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	252, // 325: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	229, // [229:326] is the sub-list for method output_type
+	132, // [132:229] is the sub-list for method input_type
+	132, // [132:132] is the sub-list for extension type_name
+	132, // [132:132] is the sub-list for extension extendee
+	0,   // [0:132] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -18634,22 +18879,22 @@ func file_tertulia_v1_tertulia_proto_init() {
 	if File_tertulia_v1_tertulia_proto != nil {
 		return
 	}
-	file_tertulia_v1_tertulia_proto_msgTypes[39].OneofWrappers = []any{}
-	file_tertulia_v1_tertulia_proto_msgTypes[58].OneofWrappers = []any{}
-	file_tertulia_v1_tertulia_proto_msgTypes[61].OneofWrappers = []any{
+	file_tertulia_v1_tertulia_proto_msgTypes[43].OneofWrappers = []any{}
+	file_tertulia_v1_tertulia_proto_msgTypes[62].OneofWrappers = []any{}
+	file_tertulia_v1_tertulia_proto_msgTypes[65].OneofWrappers = []any{
 		(*MessagesResponse_Attached)(nil),
 		(*MessagesResponse_Message)(nil),
 		(*MessagesResponse_CaughtUp)(nil),
 		(*MessagesResponse_Reader)(nil),
 	}
-	file_tertulia_v1_tertulia_proto_msgTypes[184].OneofWrappers = []any{}
+	file_tertulia_v1_tertulia_proto_msgTypes[188].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   253,
+			NumMessages:   258,
 			NumExtensions: 0,
 			NumServices:   12,
 		},

@@ -6,7 +6,7 @@ const (
 	FolderAdd         = "Add to folder"
 	FolderNew         = "New folder"
 	FolderName        = "Name of the folder"
-	FolderAbout       = "Folders sort your conversations on this computer. Nobody else sees them."
+	FolderAbout       = "Folders sort your conversations on your computers. Nobody else sees them."
 	FolderTaken       = "Another folder has this name."
 	FolderRename      = "Rename folder"
 	FolderDelete      = "Remove folder"

@@ -51,6 +51,9 @@ type Devices struct {
 
 	expelling longlock.Mutex // held while removals are written, so that each is written once
 	noting    longlock.Mutex // held while the facts that a linked device knows are updated
+	drafting  longlock.Mutex // held while the drafts are edited
+
+	draftEdits atomic.Uint64 // counts the changes to the drafts
 
 	Mu   longlock.Mutex // guards Code and edits of the book; held across the commit
 	Code linkCode

@@ -11,6 +11,7 @@ import (
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomkey"
+	"tertulia/node/internal/workspace"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -20,7 +21,8 @@ import (
 type letter struct {
 	To      [32]byte
 	Facts   []wire.Fact
-	Invites []string // invite links to the person's groups
+	Invites []string         // invite links to the person's groups
+	Drafts  workspace.Drafts `json:",omitempty"` // only in a mailbox's letter
 }
 
 // seal encrypts l for its recipient.
@@ -44,6 +46,9 @@ func (ds *Devices) unseal(sealed []byte, sender ordering.DeviceKey) (l letter, e
 // receive merges the facts of a letter, and uses those of its invites that this device needs.
 func (ds *Devices) receive(ctx context.Context, sender ordering.DeviceKey, l letter) error {
 	if err := ds.merge(ctx, sender, l.Facts); err != nil || !ds.Has(sender) {
+		return err
+	}
+	if err := ds.mergeDrafts(ctx, l.Drafts); err != nil {
 		return err
 	}
 	b := ds.Book()

@@ -22,6 +22,7 @@ type routeState struct {
 	session uint64
 	read    bool
 	told    devicebook.Book
+	drafts  uint64 // the value of Devices.draftEdits at the last letter
 	// mailed lists the groups that had a mailbox when the last letter was sent. Invites include the
 	// mailboxes, so a change requires a new letter.
 	mailed []ordering.RoomID
@@ -73,12 +74,13 @@ func (ds *Devices) syncRoute(ctx context.Context, at route, secret string, p *ro
 	if secret == "" || !ds.Has(at.device) || !ds.host.Connections.Silent(at.device) {
 		return errs
 	}
-	if maps.Equal(p.told, b) && slices.Equal(p.mailed, mailed) { // the last letter is up to date
+	drafts := ds.draftEdits.Load()
+	if maps.Equal(p.told, b) && slices.Equal(p.mailed, mailed) && p.drafts == drafts { // the last letter is up to date
 		return errs
 	}
 	err := ds.write(ctx, at, secret, b)
 	if err == nil {
-		p.told, p.mailed = b, mailed
+		p.told, p.mailed, p.drafts = b, mailed, drafts
 	}
 	return errors.Join(errs, err)
 }
@@ -93,7 +95,11 @@ func (ds *Devices) mailedGroups() (ids []ordering.RoomID) {
 }
 
 func (ds *Devices) write(ctx context.Context, at route, secret string, b devicebook.Book) error {
-	l := letter{To: at.device, Facts: b.Facts()}
+	drafts, err := ds.loadDrafts(ctx)
+	if err != nil {
+		return err
+	}
+	l := letter{To: at.device, Facts: b.Facts(), Drafts: drafts.Newest()}
 	for _, r := range ds.rooms.All() {
 		if link := ds.linkFor(ctx, b, at.device, r); link != "" {
 			l.Invites = append(l.Invites, link)

@@ -17,6 +17,7 @@ import (
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
+	"tertulia/node/internal/workspace"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -60,12 +61,14 @@ func (ds *Devices) Run(ctx context.Context) {
 	admitted := make(map[deviceInRoom]bool)
 	readmitted := make(map[ordering.Ref]bool)
 	carried := make(map[ordering.DeviceKey]devicebook.Book)
+	var draftsChecked devicebook.Book
 	for ctx.Err() == nil {
 		err := errors.Join(
 			ds.Edit(ctx, ds.observe),
 			ds.readCarried(ctx),
 			ds.recordLeftRooms(ctx),
 			ds.applyPending(ctx),
+			ds.dropObsoleteDrafts(ctx, &draftsChecked),
 			ds.expelRemoved(ctx),
 			ds.claimAbsent(ctx),
 			ds.readmitAbsent(ctx, readmitted),
@@ -292,6 +295,8 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	switch {
 	case kind == people.ChoiceName:
 		return true, ds.followName(ctx, e)
+	case kind == workspace.Choice: // a window reads its folders from the book
+		return true, nil
 	case kind == people.ChoiceVerified:
 		return true, ds.node.MarkVerified(ctx, id, value == people.Chosen)
 	case kind == people.ChoiceBlocked:
@@ -409,6 +414,7 @@ func WantedRooms(b devicebook.Book) (rooms []ordering.RoomID) {
 type syncState struct {
 	session uint64
 	told    devicebook.Book
+	drafts  uint64 // the value of Devices.draftEdits
 	// out counts the rooms that had removed this device. A change triggers a sync, so that the peer can
 	// confirm the removal, or bring this device back.
 	out   int
@@ -426,9 +432,10 @@ func (ds *Devices) syncConnected(ctx context.Context, talks map[ordering.DeviceK
 		t := talks[d]
 		b := ds.Book()
 		out := ds.countRooms(func(v *roomview.View) bool { return v.Removed })
-		changed := t.session != p.Session || !maps.Equal(t.told, b) || t.out != out
+		drafts := ds.draftEdits.Load()
+		changed := t.session != p.Session || !maps.Equal(t.told, b) || t.out != out || t.drafts != drafts
 		if changed {
-			t = syncState{session: p.Session, told: b, out: out}
+			t = syncState{session: p.Session, told: b, out: out, drafts: drafts}
 		}
 		retryDue := t.pause > 0 && !time.Now().Before(t.again)
 		if changed || retryDue {
@@ -460,10 +467,12 @@ func (ds *Devices) syncWith(ctx context.Context, d ordering.DeviceKey, told devi
 	case reply.Refused == wire.RefusedRemoved:
 		return ds.Edit(ctx, func(b devicebook.Book, _ time.Time) { clear(b) })
 	case reply.Refused != "":
-		return errors.New("node: the device refuses: " + reply.Refused)
+		return errRefused(reply.Refused)
 	}
-	return errors.Join(ds.merge(ctx, d, reply.Facts), ds.join(ctx, told, reply.Invites))
+	return errors.Join(ds.merge(ctx, d, reply.Facts), ds.join(ctx, told, reply.Invites), ds.sendDrafts(ctx, d))
 }
+
+func errRefused(reason string) error { return errors.New("node: the device refuses: " + reason) }
 
 // join joins the rooms of the invite links and marks them as applied in the device book. A room that the person has left
 // becomes pending instead, so that this device leaves it too.

@@ -38,6 +38,7 @@ var personalSettings = []string{
 	SettingAddress,
 	SettingVisitor,
 	SettingPush,
+	SettingDrafts,
 }
 
 // ForgetClonedIdentity deletes the identity in a directory that comes from another computer and has no rooms and no linked

@@ -124,3 +124,6 @@ const SettingArchivedElsewhere = "archived-elsewhere/"
 
 // SettingFollowed is followed by a room id. It holds the ids of the successors to which the user has followed, concatenated.
 const SettingFollowed = "followed/"
+
+// SettingDrafts holds the drafts that the person's linked devices share, as a JSON workspace.Drafts.
+const SettingDrafts = "shared-drafts"

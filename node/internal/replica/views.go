@@ -450,6 +450,7 @@ func (vs *views) fillSummary(v *roomview.View) {
 		hasSeveralMembers := v.Room.Members >= chat.SeveralMembers
 		isJuniorAdmin := func(m dag.Member) bool { return m.Admin > 1 }
 		v.Room.LoneAdmin = hasSeveralMembers && v.Room.Admin && !slices.ContainsFunc(v.Members, isJuniorAdmin)
+		v.Room.OnlyCopy = len(v.Member) == 1
 	}
 	v.Room.ReadElsewhere = vs.presence.elsewhere
 	vs.requests.show(v)

@@ -143,7 +143,7 @@ func (v *View) IsBeingRequested() bool {
 func (v *View) ShowPair(onlineElsewhere bool) {
 	c := &v.Room
 	c.Kind = v.Pair.Kind
-	c.Admin, c.LoneAdmin = false, false
+	c.Admin, c.LoneAdmin, c.OnlyCopy = false, false, false
 	c.Merges = nil
 	c.Rules = nil
 	isPartnerDevice := func(d ordering.DeviceKey) bool { return v.Member[d] && !v.Ours(d) }

@@ -47,26 +47,13 @@ func (e *Editor) SwapDraft(from, to string) {
 
 // AddToDraft appends text to the draft of a room, which need not be open.
 func (e *Editor) AddToDraft(room, text string) {
-	joined := func(draft string) string {
-		if draft == "" {
-			return text
-		}
-		return draft + "\n" + text
-	}
-	switch d := e.Drafts[room]; {
-	case text == "":
+	if text == "" {
 		return
-	case room == e.shown.Room && e.Reply.To.Edits:
-		e.before = joined(e.before)
-	case room == e.shown.Room:
-		e.Field.Fill(joined(e.Field.Text))
-	case d.Reply.Edits:
-		d.Before = joined(d.Before)
-		e.Drafts[room] = d
-	default:
-		d.Text = joined(d.Text)
-		e.Drafts[room] = d
 	}
+	if draft := e.Texts()[room]; draft != "" {
+		text = draft + "\n" + text
+	}
+	e.ReplaceText(room, text)
 	e.OnOtherDraft()
 	e.OnChange()
 }

@@ -17,26 +17,17 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// MaxFolders is how many folders the user can have.
-const MaxFolders = 20
-
-// Folder is a named set of rooms. A room can be in several folders.
-type Folder struct {
-	Name  string
-	Rooms []string // room IDs
-}
-
 // Folders is the row of tabs above the room list. It is hidden while there are no folders.
 type Folders struct {
 	Win fyne.Window
 	// OnChange is called with all folders after the user has changed one.
-	OnChange func([]Folder)
+	OnChange func([]chat.Folder)
 
 	Root *fyne.Container
 	Tabs *fyne.Container // the button for all rooms, then one for each folder
 	Menu *kit.Button     // renames or deletes the selected folder
 
-	all       []Folder
+	all       []chat.Folder
 	selected  string // the name of the selected folder, or "" for all rooms
 	rooms     []chat.Room
 	rearrange func() // redraws the room list
@@ -56,9 +47,12 @@ func newFolders(rearrange func()) *Folders {
 	return f
 }
 
-// Restore sets the folders that were saved.
-func (f *Folders) Restore(all []Folder) {
+// Restore sets the folders that were saved, or that have come from a linked device.
+func (f *Folders) Restore(all []chat.Folder) {
 	f.all = all
+	if f.find(f.selected) < 0 {
+		f.selected = ""
+	}
 	f.draw()
 }
 
@@ -93,7 +87,7 @@ func (f *Folders) Select(name string) {
 
 // find returns the index of the folder with a name, or -1.
 func (f *Folders) find(name string) int {
-	return slices.IndexFunc(f.all, func(folder Folder) bool { return strings.EqualFold(folder.Name, name) })
+	return slices.IndexFunc(f.all, func(folder chat.Folder) bool { return strings.EqualFold(folder.Name, name) })
 }
 
 // hides reports whether the selected folder leaves a room out.
@@ -142,10 +136,17 @@ func (f *Folders) drawTab(i int, name string, contains func(*chat.Room) bool) {
 }
 
 // change edits a copy of the folders, because the saved state shares the old ones.
-func (f *Folders) change(edit func([]Folder) []Folder) {
+func (f *Folders) change(edit func([]chat.Folder) []chat.Folder) {
 	f.all = edit(slices.Clone(f.all))
 	f.OnChange(f.all)
 	f.rearrange()
+}
+
+// changeNamed is like change for the folder with a name. It does nothing if a linked device has deleted that folder meanwhile.
+func (f *Folders) changeNamed(name string, edit func(all []chat.Folder, i int) []chat.Folder) {
+	if i := f.find(name); i >= 0 {
+		f.change(func(all []chat.Folder) []chat.Folder { return edit(all, i) })
+	}
 }
 
 // AskFor opens the menu of ItemsFor at a position. If there is no folder yet, it asks for the name of the first.
@@ -160,19 +161,19 @@ func (f *Folders) AskFor(room string, at fyne.Position) {
 // ItemsFor returns the menu that puts a room into folders and takes it out of them.
 func (f *Folders) ItemsFor(room string) []*fyne.MenuItem {
 	var items []*fyne.MenuItem
-	for i, folder := range f.all {
-		item := kit.Item(folder.Name, nil, func() { f.toggle(i, room) })
+	for _, folder := range f.all {
+		item := kit.Item(folder.Name, nil, func() { f.toggle(folder.Name, room) })
 		item.Checked = slices.Contains(folder.Rooms, room)
 		items = append(items, item)
 	}
-	if len(f.all) < MaxFolders {
+	if len(f.all) < chat.MaxFolders {
 		items = append(items, kit.Item(kit.Tr(phrase.FolderNew), theme.ContentAddIcon(), func() { f.askNew(room) }))
 	}
 	return items
 }
 
-func (f *Folders) toggle(i int, room string) {
-	f.change(func(all []Folder) []Folder {
+func (f *Folders) toggle(name, room string) {
+	f.changeNamed(name, func(all []chat.Folder, i int) []chat.Folder {
 		rooms := slices.Clone(all[i].Rooms)
 		if at := slices.Index(rooms, room); at >= 0 {
 			rooms = slices.Delete(rooms, at, at+1)
@@ -186,15 +187,17 @@ func (f *Folders) toggle(i int, room string) {
 
 func (f *Folders) askNew(room string) {
 	f.askName(phrase.FolderNew, "", func(name string) {
-		f.change(func(all []Folder) []Folder { return append(all, Folder{Name: name, Rooms: []string{room}}) })
+		f.change(func(all []chat.Folder) []chat.Folder {
+			return append(all, chat.Folder{Name: name, Rooms: []string{room}})
+		})
 	})
 }
 
 func (f *Folders) askRename() {
-	i := f.find(f.selected)
-	f.askName(phrase.FolderRename, f.selected, func(name string) {
-		f.selected = name
-		f.change(func(all []Folder) []Folder {
+	old := f.selected
+	f.askName(phrase.FolderRename, old, func(name string) {
+		f.changeNamed(old, func(all []chat.Folder, i int) []chat.Folder {
+			f.selected = name
 			all[i].Name = name
 			return all
 		})
@@ -222,14 +225,14 @@ func (f *Folders) askName(title, now string, save func(name string)) {
 }
 
 func (f *Folders) askDelete() {
-	i := f.find(f.selected)
-	about := kit.Tr(phrase.FolderDeleteAbout, locale.Args{"Name": f.selected})
+	name := f.selected
+	about := kit.Tr(phrase.FolderDeleteAbout, locale.Args{"Name": name})
 	body := kit.Paragraph(about, theme.SizeNameText, kit.ColorText, false)
 	var s *kit.Sheet
 	s = kit.NewSheet(f.Win, kit.Tr(phrase.FolderDelete), kit.Tr(phrase.Cancel), kit.Tr(phrase.Remove), body, func() {
 		s.Hide()
 		f.selected = ""
-		f.change(func(all []Folder) []Folder { return slices.Delete(all, i, i+1) })
+		f.changeNamed(name, func(all []chat.Folder, i int) []chat.Folder { return slices.Delete(all, i, i+1) })
 	})
 	s.Action.Importance = widget.DangerImportance
 	s.First = s.Dismiss

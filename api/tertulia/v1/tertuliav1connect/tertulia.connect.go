@@ -252,6 +252,9 @@ const (
 	// ExtendedServiceFollowRoomProcedure is the fully-qualified name of the ExtendedService's
 	// FollowRoom RPC.
 	ExtendedServiceFollowRoomProcedure = "/tertulia.v1.ExtendedService/FollowRoom"
+	// ExtendedServiceSyncWorkspaceProcedure is the fully-qualified name of the ExtendedService's
+	// SyncWorkspace RPC.
+	ExtendedServiceSyncWorkspaceProcedure = "/tertulia.v1.ExtendedService/SyncWorkspace"
 	// InternetServiceSetInternetProcedure is the fully-qualified name of the InternetService's
 	// SetInternet RPC.
 	InternetServiceSetInternetProcedure = "/tertulia.v1.InternetService/SetInternet"
@@ -2834,6 +2837,9 @@ type ExtendedServiceClient interface {
 	ContinueRoom(context.Context, *connect.Request[v1.ContinueRoomRequest]) (*connect.Response[v1.ContinueRoomResponse], error)
 	// FollowRoom agrees to one of RoomInfo.offers. The node joins the successor when it meets somebody who is in it.
 	FollowRoom(context.Context, *connect.Request[v1.FollowRoomRequest]) (*connect.Response[v1.FollowRoomResponse], error)
+	// SyncWorkspace records how a client has changed its drafts and folders, and returns them merged with those of the person's
+	// linked devices. A node without linked devices stores nothing, and returns what it was given. Repeating a call does no harm.
+	SyncWorkspace(context.Context, *connect.Request[v1.SyncWorkspaceRequest]) (*connect.Response[v1.SyncWorkspaceResponse], error)
 }
 
 // NewExtendedServiceClient constructs a client for the tertulia.v1.ExtendedService service. By
@@ -2859,13 +2865,20 @@ func NewExtendedServiceClient(httpClient connect.HTTPClient, baseURL string, opt
 			connect.WithSchema(extendedServiceMethods.ByName("FollowRoom")),
 			connect.WithClientOptions(opts...),
 		),
+		syncWorkspace: connect.NewClient[v1.SyncWorkspaceRequest, v1.SyncWorkspaceResponse](
+			httpClient,
+			baseURL+ExtendedServiceSyncWorkspaceProcedure,
+			connect.WithSchema(extendedServiceMethods.ByName("SyncWorkspace")),
+			connect.WithClientOptions(opts...),
+		),
 	}
 }
 
 // extendedServiceClient implements ExtendedServiceClient.
 type extendedServiceClient struct {
-	continueRoom *connect.Client[v1.ContinueRoomRequest, v1.ContinueRoomResponse]
-	followRoom   *connect.Client[v1.FollowRoomRequest, v1.FollowRoomResponse]
+	continueRoom  *connect.Client[v1.ContinueRoomRequest, v1.ContinueRoomResponse]
+	followRoom    *connect.Client[v1.FollowRoomRequest, v1.FollowRoomResponse]
+	syncWorkspace *connect.Client[v1.SyncWorkspaceRequest, v1.SyncWorkspaceResponse]
 }
 
 // ContinueRoom calls tertulia.v1.ExtendedService.ContinueRoom.
@@ -2878,12 +2891,20 @@ func (c *extendedServiceClient) FollowRoom(ctx context.Context, req *connect.Req
 	return c.followRoom.CallUnary(ctx, req)
 }
 
+// SyncWorkspace calls tertulia.v1.ExtendedService.SyncWorkspace.
+func (c *extendedServiceClient) SyncWorkspace(ctx context.Context, req *connect.Request[v1.SyncWorkspaceRequest]) (*connect.Response[v1.SyncWorkspaceResponse], error) {
+	return c.syncWorkspace.CallUnary(ctx, req)
+}
+
 // ExtendedServiceHandler is an implementation of the tertulia.v1.ExtendedService service.
 type ExtendedServiceHandler interface {
 	// ContinueRoom creates a successor of a group, offers it to the members, and follows it. Any member may call it.
 	ContinueRoom(context.Context, *connect.Request[v1.ContinueRoomRequest]) (*connect.Response[v1.ContinueRoomResponse], error)
 	// FollowRoom agrees to one of RoomInfo.offers. The node joins the successor when it meets somebody who is in it.
 	FollowRoom(context.Context, *connect.Request[v1.FollowRoomRequest]) (*connect.Response[v1.FollowRoomResponse], error)
+	// SyncWorkspace records how a client has changed its drafts and folders, and returns them merged with those of the person's
+	// linked devices. A node without linked devices stores nothing, and returns what it was given. Repeating a call does no harm.
+	SyncWorkspace(context.Context, *connect.Request[v1.SyncWorkspaceRequest]) (*connect.Response[v1.SyncWorkspaceResponse], error)
 }
 
 // NewExtendedServiceHandler builds an HTTP handler from the service implementation. It returns the
@@ -2905,12 +2926,20 @@ func NewExtendedServiceHandler(svc ExtendedServiceHandler, opts ...connect.Handl
 		connect.WithSchema(extendedServiceMethods.ByName("FollowRoom")),
 		connect.WithHandlerOptions(opts...),
 	)
+	extendedServiceSyncWorkspaceHandler := connect.NewUnaryHandler(
+		ExtendedServiceSyncWorkspaceProcedure,
+		svc.SyncWorkspace,
+		connect.WithSchema(extendedServiceMethods.ByName("SyncWorkspace")),
+		connect.WithHandlerOptions(opts...),
+	)
 	return "/tertulia.v1.ExtendedService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case ExtendedServiceContinueRoomProcedure:
 			extendedServiceContinueRoomHandler.ServeHTTP(w, r)
 		case ExtendedServiceFollowRoomProcedure:
 			extendedServiceFollowRoomHandler.ServeHTTP(w, r)
+		case ExtendedServiceSyncWorkspaceProcedure:
+			extendedServiceSyncWorkspaceHandler.ServeHTTP(w, r)
 		default:
 			http.NotFound(w, r)
 		}
@@ -2926,6 +2955,10 @@ func (UnimplementedExtendedServiceHandler) ContinueRoom(context.Context, *connec
 
 func (UnimplementedExtendedServiceHandler) FollowRoom(context.Context, *connect.Request[v1.FollowRoomRequest]) (*connect.Response[v1.FollowRoomResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.FollowRoom is not implemented"))
+}
+
+func (UnimplementedExtendedServiceHandler) SyncWorkspace(context.Context, *connect.Request[v1.SyncWorkspaceRequest]) (*connect.Response[v1.SyncWorkspaceResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.SyncWorkspace is not implemented"))
 }
 
 // InternetServiceClient is a client for the tertulia.v1.InternetService service.
