@@ -85,12 +85,15 @@ type Message struct {
 	Bot      bool   // written by a program
 	Verified bool   // the local user has verified the sender
 	Blocked  bool   // the sender is blocked, in a direct conversation since before the message; shown only on request
+	// LeftBehind marks a message from a computer that was left behind when the room was continued, if the member who made
+	// that offer did not have the message. The computer may be in other hands. Tag is set too.
+	LeftBehind bool
 	// Implied marks a redundant system message that is not displayed: in a direct conversation, one of the
 	// two people joined, or adopted the other's mailbox.
 	Implied  bool
 	Namesake Namesake // name clash warning; set only on the first message under that name
 	// Tag is the first 8 digits of SenderID. It is set only if someone else has a better claim to the same or
-	// a similar name.
+	// a similar name, or with LeftBehind.
 	Tag   string
 	File  *File    // attachment, or nil
 	Album string   // shared by pictures that were sent together, else ""
@@ -145,6 +148,8 @@ type Message struct {
 	// Mailed and read receipts refer to the message as it was first sent. It is set for the same messages as Received,
 	// unless a phone that this node serves may show the change.
 	EditUndelivered bool
+	// EditOnlyMailed reports that a mailbox has the newest edit or the deletion, and no other member is known to have it.
+	EditOnlyMailed bool
 	// Mailed reports that a mailbox is known to have the message. It is set for the same messages as
 	// Received.
 	Mailed bool

@@ -6,8 +6,10 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/capability"
@@ -15,8 +17,10 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
+	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
+	core "tertulia/ordering/room"
 )
 
 // This file makes a successor for a room, and offers it to the members (docs/protocol/continuing.md#offer).
@@ -66,6 +70,29 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 		old.Log.Warn("could not announce the successor to members with earlier versions", "err", err)
 	}
 	return n.link(ctx, old, successor)
+}
+
+// withdrawOffer takes back this device's offer in old, and deletes the message that announced it.
+func (n *Node) withdrawOffer(ctx context.Context, old *replica.Room, offer *roomview.Offer) error {
+	if err := old.WriteAndWait(ctx, old.OfferEntry(nil)); err != nil {
+		return err
+	}
+	rows, err := n.host.Store.Since(ctx, old.ID, offer.Arrival, chat.MaxPage)
+	if err != nil {
+		return err
+	}
+	for i := range rows {
+		row := &rows[i]
+		link, err := invite.Parse(row.Line.Text, time.Time{})
+		if err != nil || link.Room != offer.Successor || row.ID.Origin.Device != n.host.Device {
+			continue
+		}
+		deletion := chat.Draft{Room: old.ID.String(), Username: row.Line.Sender, Kind: chat.KindDeleted, ReplyTo: row.ID.String()}
+		if _, err := n.Send(ctx, deletion); chat.CodeOf(err) != chat.CodeNotFound { // the message may be deleted already
+			return err
+		}
+	}
+	return nil
 }
 
 // maxNoticeBytes leaves room for the link in the message that announces an offer.
@@ -126,7 +153,9 @@ func (n *Node) planOffer(ctx context.Context, r *replica.Room, without []string)
 			offer.Kept = append(offer.Kept, m.Device)
 		}
 	}
-	return offer, nil
+	offer.Seen, err = replica.Inspect(ctx, r, func(c *core.Core) ordering.Vector { return c.Graph().Have().Clone() })
+	maps.DeleteFunc(offer.Seen, func(o ordering.Origin, _ uint64) bool { return !slices.Contains(offer.Without, o.Device) })
+	return offer, err
 }
 
 // prepareSuccessor gives a new room the members and the settings of old.
@@ -178,9 +207,9 @@ func (n *Node) admitInAdvance(ctx context.Context, old *roomview.View, successor
 	if len(devices) == 0 {
 		return nil
 	}
-	invite := ordering.Invite{Uses: uint32(len(devices))}
-	rand.Read(invite.Key[:])
-	entries := []*replica.PendingEntry{replica.PlainEntry(ordering.KindInvite, invite.Encode(), nil)}
+	unusable := ordering.Invite{Uses: uint32(len(devices))}
+	rand.Read(unusable.Key[:])
+	entries := []*replica.PendingEntry{replica.PlainEntry(ordering.KindInvite, unusable.Encode(), nil)}
 	for _, m := range old.Members {
 		if !slices.Contains(devices, m.Device) {
 			continue
@@ -188,7 +217,7 @@ func (n *Node) admitInAdvance(ctx context.Context, old *roomview.View, successor
 		if owner, isKnown := old.Authors.Owner(m.Device); isKnown {
 			entries = append(entries, successor.JoinerNameEntry(m.Device, owner.Name))
 		}
-		admit := ordering.Admit{Device: m.Device, Invite: invite.Key, Name: m.Name}
+		admit := ordering.Admit{Device: m.Device, Invite: unusable.Key, Name: m.Name}
 		entries = append(entries, replica.PlainEntry(ordering.KindAdmit, admit.Encode(), nil))
 	}
 	return successor.WriteAndWait(ctx, entries...)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -36,8 +37,11 @@ func (n *Node) FollowRoom(ctx context.Context, ref, successor string) (chat.Room
 			}
 		}
 	}
-	return chat.Room{}, chat.Errorf(chat.CodeNotFound, "This offer to continue %s has been withdrawn, or has not arrived.",
-		r.View().Meta.Name)
+	return chat.Room{}, errNoOffer(r)
+}
+
+func errNoOffer(r *replica.Room) error {
+	return chat.Errorf(chat.CodeNotFound, "This offer to continue %s has been withdrawn, or has not arrived.", r.View().Meta.Name)
 }
 
 func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Offer) (chat.Room, error) {
@@ -88,16 +92,16 @@ func successorSecret(old, successor ordering.RoomID) [32]byte {
 	return sha256.Sum256(slices.Concat([]byte("tertulia successor 1\x00"), old[:], successor[:]))
 }
 
-// offerBehind returns the offer whose announcement has the given link, and its room. It returns nil for any other link.
+// offerBehind returns the room whose successor a link announces, or nil for any other link. The offer is nil if it has been
+// withdrawn.
 func (n *Node) offerBehind(link string) (*replica.Room, *roomview.Offer) {
 	l, err := invite.Parse(link, time.Time{})
 	if err != nil {
 		return nil, nil
 	}
 	for _, r := range n.rooms.All() {
-		offer := r.View().OfferOf(l.Room, ordering.DeviceKey{})
-		if offer != nil && !r.View().IsLeft() && l.Secret == successorSecret(r.ID, l.Room) {
-			return r, offer
+		if !r.View().IsLeft() && l.Secret == successorSecret(r.ID, l.Room) {
+			return r, r.View().OfferOf(l.Room, ordering.DeviceKey{})
 		}
 	}
 	return nil, nil
@@ -118,21 +122,48 @@ func (n *Node) link(ctx context.Context, old, successor *replica.Room) (chat.Roo
 	return n.history.RoomOf(ctx, successor)
 }
 
-// leavePredecessors is called before the user leaves r. Leaving a successor in which nobody else has taken part only
+// leavePredecessors is called before the user leaves r. Leaving a successor in which no other person has taken part only
 // takes back the decision to continue. Otherwise the user leaves the earlier rooms too.
 func (n *Node) leavePredecessors(ctx context.Context, r *replica.Room) (errs error) {
-	v := r.View()
-	takesBack := v.Meta.State != string(chat.Joined) || len(v.Chains) == 1
+	takesBack := n.isAloneIn(r.View())
+	isDecidedElsewhere := n.devices.LeftElsewhere(r.ID)
 	for _, old := range n.rooms.Predecessors(r) {
-		hasOtherSuccessor := len(old.View().Followed) > 1
-		if takesBack && old.View().OfferOf(r.ID, n.host.Device) != nil && old.View().Inside() {
-			errs = errors.Join(errs, old.WriteAndWait(ctx, old.OfferEntry(nil)))
+		if isDecidedElsewhere {
+			takesBack = !n.devices.HasLeft(old.ID)
 		}
-		if takesBack || hasOtherSuccessor {
+		if takesBack {
+			return errors.Join(errs, n.returnTo(ctx, old, r))
+		}
+		if hasOtherSuccessor := len(old.View().Followed) > 1; hasOtherSuccessor {
 			return errors.Join(errs, old.SetFollowed(ctx, r.ID, false))
 		}
 		errs = errors.Join(errs, n.leave(old))
 		r = old
+	}
+	return errs
+}
+
+// isAloneIn reports whether this device knows of no entry in a room but those of the user's own devices.
+func (n *Node) isAloneIn(v *roomview.View) bool {
+	if v.Meta.State != string(chat.Joined) {
+		return true
+	}
+	for d := range v.Chains {
+		if d != n.host.Device && !n.devices.Has(d) && !v.IsMailbox(d) {
+			return false
+		}
+	}
+	return true
+}
+
+// returnTo undoes following old to successor, and withdraws this device's offer of it.
+func (n *Node) returnTo(ctx context.Context, old, successor *replica.Room) (errs error) {
+	if own := old.View().OfferOf(successor.ID, n.host.Device); own != nil && old.View().Inside() {
+		errs = n.withdrawOffer(ctx, old, own)
+	}
+	errs = errors.Join(errs, old.SetFollowed(ctx, successor.ID, false))
+	if old.View().Inside() && !old.View().IsContinued() {
+		errs = errors.Join(errs, n.phones.Move(ctx, successor, old))
 	}
 	return errs
 }
@@ -165,6 +196,7 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 	hasPhones := make(map[ordering.RoomID]bool) // the successors to which the phones have moved
 	mailboxes := mailing.NewSuccessors(n.host)
 	for isOpen := true; isOpen; _, isOpen = <-changes {
+		maps.DeleteFunc(hasPhones, func(id ordering.RoomID, _ bool) bool { return n.rooms.Predecessor(id) == nil })
 		for _, old := range n.rooms.All() {
 			for _, id := range old.View().Followed {
 				var err error

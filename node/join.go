@@ -89,8 +89,11 @@ func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 // retries until it is admitted or refused. If the device is already a member, JoinRoom returns the existing
 // room.
 func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
-	if old, offer := n.offerBehind(link); offer != nil {
+	switch old, offer := n.offerBehind(link); {
+	case offer != nil:
 		return n.follow(ctx, old, offer)
+	case old != nil:
+		return chat.Room{}, errNoOffer(old)
 	}
 	room, err := n.useInvite(ctx, link)
 	if err != nil {

@@ -122,3 +122,20 @@ func TestMembersWhoMeetOnlyTheMailboxLearnOfEachOthersPagesForPhones(t *testing.
 		ana.until("phones are told of the other computer", func() bool { return len(ana.OfflinePageServers(t.Context(), lobby)) == 1 })
 	})
 }
+
+func TestEditThatOnlyAMailboxHasIsReportedAsSuch(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		_, link := postOffice(t, "box")
+		ana.uses(link, false)
+		ana.tell("at eight")
+		id := bob.withText("at eight").ID
+		switchOff(bob)
+		must(ana.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: id, Text: "at nine"}))(t)
+		ana.until("only the mailbox has the edit", func() bool { return ana.shown(id).EditOnlyMailed })
+		switchOn(bob)
+		ana.until("a member has the edit", func() bool { return !ana.shown(id).EditOnlyMailed && !ana.shown(id).EditUndelivered })
+	})
+}

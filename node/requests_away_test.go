@@ -392,6 +392,34 @@ func TestJoinRequestAtAMailboxNeedsApprovalOnceItsInviteHasExpired(t *testing.T)
 	})
 }
 
+func TestMessagesBetweenAnAdmissionAndTheFirstVisitAreUnread(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := party(t, "n1")[0]
+		box, link := postOffice(t, "box")
+		ana.uses(link, false)
+		noError(t, ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		ana.tell("before the admission")
+		invite := ana.invite(chat.InviteOptions{})
+		ana.untilKept(box, lobby)
+		ana.stop()
+		carla := leavesRequest(t, invite)
+		ana.workAlone(func() {
+			ana.untilNewcomers(1)
+			ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "n3"))
+			ana.tell("please pay the rent")
+			ana.untilKept(box, lobby)
+			time.Sleep(meetingTime)
+		})
+		carla = carla.again()
+		carla.untilInside(lobby)
+		time.Sleep(meetingTime)
+		if room := carla.state(lobby); room.Unread != 1 || room.FirstUnread != carla.withText("please pay the rent").ID {
+			t.Errorf("the newcomer has %d unread messages, from %q", room.Unread, room.FirstUnread)
+		}
+	})
+}
+
 func TestPhoneIsAcceptedAlthoughItsPageAndTheAdminAreNeverOnTogether(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

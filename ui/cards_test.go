@@ -59,7 +59,7 @@ func (n *cardNode) change(do func()) {
 	n.Mu.Lock()
 	do()
 	n.Mu.Unlock()
-	chat.Changes{All: true}.Tell(n.Changed)
+	n.Report(chat.Changes{All: true})
 }
 
 // meeting is a window on a cardNode.
@@ -383,5 +383,5 @@ func TestRemoveMemberDialogNotesThatBallotStillCounts(t *testing.T) {
 	s := newMeeting(t, cardOf(chat.CardPoll, "Lunch?", "soup", "salad"))
 	room, _ := s.win.shown.OpenedRoom()
 	s.win.dialogs.Do(s.win.dialogs.Actions().Remove(&room, &chat.Member{Title: "Bruno", PeerID: "2"}))
-	s.Until("the note", func() bool { return s.Reads("still counts") })
+	s.Until("the note", func() bool { return s.Reads(phrase.RemovalBallot) })
 }

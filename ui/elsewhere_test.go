@@ -52,7 +52,7 @@ func (n *abroad) lose(why error) {
 	n.Node.Mu.Lock()
 	n.Fail = why
 	n.Node.Mu.Unlock()
-	chat.Changes{All: true, Lost: why}.Tell(n.Changed)
+	n.Report(chat.Changes{All: true, Lost: why})
 }
 
 // connection is what stands below the conversations.

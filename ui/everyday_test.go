@@ -136,7 +136,7 @@ func TestDownloadingARoomAgainRestartsTheSearchForReactions(t *testing.T) {
 	n.State.Rooms = slices.Clone(n.State.Rooms)
 	n.ChangeRoom("a", func(r *chat.Room) { r.State = chat.Joining })
 	n.Mu.Unlock()
-	chat.Changes{All: true}.Tell(n.Changed)
+	n.Report(chat.Changes{All: true})
 	s.Until("the old arrival numbers are dropped", func() bool { return s.win.room.Reactions["a"].Scanned == 0 })
 }
 

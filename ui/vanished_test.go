@@ -30,7 +30,7 @@ func TestTheQuoteOfAReplyDisappearsWithItsMessage(t *testing.T) {
 	if err := n.Hide(t.Context(), s.win.shown.Room, []string{secret.ID}); err != nil {
 		t.Fatal(err)
 	}
-	chat.Changes{Rooms: map[string]string{s.win.shown.Room: chat.BeforeAll}}.Tell(n.Changed)
+	n.Report(chat.Changes{Rooms: map[string]string{s.win.shown.Room: chat.BeforeAll}})
 	s.Until("the quote is gone", func() bool { return e.Reply.To.ID == "" })
 	if e.Field.Text != "my answer" {
 		t.Errorf("the draft is %q", e.Field.Text)
@@ -50,7 +50,7 @@ func TestEditOfVanishedMessageIsKeptAsDraftOnlyIfModified(t *testing.T) {
 		if err := n.Hide(t.Context(), s.win.shown.Room, []string{secret.ID}); err != nil {
 			t.Fatal(err)
 		}
-		chat.Changes{Rooms: map[string]string{s.win.shown.Room: chat.BeforeAll}}.Tell(n.Changed)
+		n.Report(chat.Changes{Rooms: map[string]string{s.win.shown.Room: chat.BeforeAll}})
 		s.Until("the edit has ended", func() bool { return e.Reply.To.ID == "" })
 		want := "draft"
 		if typed != "" {

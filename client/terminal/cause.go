@@ -18,6 +18,7 @@ var warningsWithoutDelay = []chat.WarningKind{
 	chat.WarnRemovedAgain,
 	chat.WarnUninvited,
 	chat.WarnLateRefusal,
+	chat.WarnLeftBehind,
 	chat.WarnInviteEnded,
 	chat.WarnReordered,
 	chat.WarnGuestOutOfReach,

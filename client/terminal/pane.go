@@ -281,6 +281,8 @@ func (p *pane) progressOf(m chat.Message, readers []chat.Reader) progress {
 		return notOwn
 	case m.File != nil && m.File.Unfetched, m.EditUndelivered:
 		return ownStored
+	case m.EditOnlyMailed:
+		return ownReceived
 	case slices.ContainsFunc(readers, func(r chat.Reader) bool { return m.WasReadBy(&r) }):
 		return ownRead
 	case m.Received > 1 || m.Mailed:

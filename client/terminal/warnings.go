@@ -21,7 +21,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		chat.WarnNoNetwork, chat.WarnFirewall:
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
-		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain, chat.WarnInviteEnded:
+		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain, chat.WarnInviteEnded,
+		chat.WarnLeftBehind:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -164,6 +165,10 @@ func trustWarning(w chat.Warning) (message, hint string) {
 	case chat.WarnLateRefusal:
 		message = fmt.Sprintf("You refused the request of %s, but had already accepted it on another computer, "+
 			"so the conversation goes on.", people)
+		return message, fmt.Sprintf("To end it: tertulia rooms leave %.12s", w.RoomID)
+	case chat.WarnLeftBehind:
+		message = fmt.Sprintf("One of your groups has gone on without the computer of %s. If that computer is lost, "+
+			"whoever has it can read and write in your direct conversation.", people)
 		return message, fmt.Sprintf("To end it: tertulia rooms leave %.12s", w.RoomID)
 	case chat.WarnWrongPiece:
 		message = fmt.Sprintf("%s sent corrupt pieces of a file. "+

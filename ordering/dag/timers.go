@@ -103,6 +103,13 @@ func (g *Graph) SeemsOlder(id ordering.EntryID, wallMS int64, d ordering.DeviceK
 	return !slices.ContainsFunc(admits, func(i int) bool { return m.list[i].wallMS <= wallMS })
 }
 
+// WasMemberAt reports whether d is a member in the causal past of the entry id.
+func (g *Graph) WasMemberAt(id ordering.EntryID, d ordering.DeviceKey) bool {
+	hash, _ := g.HashOf(id)
+	v, _ := g.find(ordering.Ref{EntryID: id, Hash: hash})
+	return v.past != nil && g.members.isMember(v.past, d)
+}
+
 // AdmittedBefore reports whether d is a member, and was admitted before wallMS by the clocks of the admitting members.
 func (g *Graph) AdmittedBefore(d ordering.DeviceKey, wallMS int64) bool {
 	sinceMS, isMember := g.MemberSince(d)

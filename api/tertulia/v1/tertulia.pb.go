@@ -249,6 +249,10 @@ type Message struct {
 	Hidden bool `protobuf:"varint,35,opt,name=hidden,proto3" json:"hidden,omitempty"`
 	// The sender's Person.blocked.
 	Blocked bool `protobuf:"varint,36,opt,name=blocked,proto3" json:"blocked,omitempty"`
+	// Written on a computer that was left behind when the room was continued, and unknown to the member who offered that.
+	LeftBehind bool `protobuf:"varint,53,opt,name=left_behind,json=leftBehind,proto3" json:"left_behind,omitempty"`
+	// A mailbox has the newest edit or the deletion, and no other member is known to have it.
+	EditOnlyMailed bool `protobuf:"varint,54,opt,name=edit_only_mailed,json=editOnlyMailed,proto3" json:"edit_only_mailed,omitempty"`
 	// A redundant system message that is not displayed, such as a person joining their own direct
 	// conversation.
 	Implied bool `protobuf:"varint,37,opt,name=implied,proto3" json:"implied,omitempty"`
@@ -572,6 +576,20 @@ func (x *Message) GetHidden() bool {
 func (x *Message) GetBlocked() bool {
 	if x != nil {
 		return x.Blocked
+	}
+	return false
+}
+
+func (x *Message) GetLeftBehind() bool {
+	if x != nil {
+		return x.LeftBehind
+	}
+	return false
+}
+
+func (x *Message) GetEditOnlyMailed() bool {
+	if x != nil {
+		return x.EditOnlyMailed
 	}
 	return false
 }
@@ -16905,7 +16923,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xf7\v\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\xc2\f\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -16951,7 +16969,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06pinned\x18! \x01(\bR\x06pinned\x12%\n" +
 	"\x0eforwarded_from\x18\" \x01(\tR\rforwardedFrom\x12\x16\n" +
 	"\x06hidden\x18# \x01(\bR\x06hidden\x12\x18\n" +
-	"\ablocked\x18$ \x01(\bR\ablocked\x12\x18\n" +
+	"\ablocked\x18$ \x01(\bR\ablocked\x12\x1f\n" +
+	"\vleft_behind\x185 \x01(\bR\n" +
+	"leftBehind\x12(\n" +
+	"\x10edit_only_mailed\x186 \x01(\bR\x0eeditOnlyMailed\x12\x18\n" +
 	"\aimplied\x18% \x01(\bR\aimplied\x120\n" +
 	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\x12\x14\n" +
 	"\x05album\x18' \x01(\tR\x05album\x12\x12\n" +

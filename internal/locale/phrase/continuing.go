@@ -22,7 +22,13 @@ const (
 	OfferFollow   = "Follow"
 	OfferFollowTo = "Follow {{.Name}}"
 
-	WaitFollower = "You can write here as soon as your computer meets somebody who has already followed to the new conversation."
-	CardEarlier  = "This was still open when the conversation was continued, and can no longer be used."
-	ExportParts  = "The earlier parts of the conversation have signatures of their own, and are in files beside this one."
+	LeftBehindMessage = "Message from a computer that was left behind"
+	LeftBehindDirect  = "Careful: one of your groups has gone on without the computer of {{.Names}}. If that computer is lost, whoever has it can read and write here."
+	LeaveReturns      = "If nobody else has followed to it yet, you return to the earlier conversation instead, and an offer of yours is withdrawn."
+	LeaveFollowing    = "You stop following, and return to the earlier conversation."
+
+	InviteSuccessor = "New members can read the messages since the conversation was continued, and on a phone also the earlier ones."
+	WaitFollower    = "You can write here as soon as your computer meets somebody who has already followed to the new conversation."
+	CardEarlier     = "This was still open when the conversation was continued, and can no longer be used."
+	ExportParts     = "The earlier parts of the conversation have signatures of their own, and are in files beside this one."
 )

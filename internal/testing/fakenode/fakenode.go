@@ -111,6 +111,13 @@ func (n *Node) Signal() {
 	c.Tell(n.Changed)
 }
 
+// Report sends changes on the Changed channel. The caller must not hold Mu, which keeps two senders from blocking each other.
+func (n *Node) Report(changes chat.Changes) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	changes.Tell(n.Changed)
+}
+
 // roomDiffers reports whether the room with the given id was added, removed or changed between two lists.
 func roomDiffers(before, after []chat.Room, id string) bool {
 	i := indexOfRoom(before, id)

@@ -34,6 +34,9 @@ func (s Set) Continue(r *chat.Room) Action {
 			d.Notes = []string{s.Lang.Tr(phrase.ContinueCodes)}
 		}
 		d.Submit = s.submit(phrase.ContinueSubmit, func(ctx context.Context, v Values) (Result, error) {
+			if chosen := v[computers.ID]; len(chosen) == 0 || len(chosen) > 1 && slices.Contains(chosen, nobody) {
+				return Result{}, chat.Errorf(chat.CodeInvalid, "Tick either the computers to leave behind, or “Nobody”.")
+			}
 			successor, err := node.ContinueRoom(ctx, s.continueOptions(room, &computers, v[computers.ID]))
 			return Result{Room: successor.ID}, err
 		})

@@ -181,16 +181,20 @@ var conflictPhrases = map[chat.WarningKind]string{
 	chat.WarnRemovedAgain: phrase.RemovedAgain,
 	chat.WarnUninvited:    phrase.Uninvited,
 	chat.WarnLateRefusal:  phrase.LateRefusal,
+	chat.WarnLeftBehind:   phrase.LeftBehindDirect,
 	chat.WarnInviteEnded:  phrase.InviteEnded,
 	chat.WarnReordered:    phrase.Reordered,
 }
+
+// conflictsOfAll lists the conflicts that every member is shown.
+var conflictsOfAll = []chat.WarningKind{chat.WarnStray, chat.WarnLateRefusal, chat.WarnLeftBehind, chat.WarnReordered}
 
 // withConflicts adds a line to the banner for each conflict between computers that affects the user, or that the user can resolve.
 func withConflicts(lang locale.Language, banner string, warnings []chat.Warning, r *chat.Room) string {
 	for _, w := range warnings {
 		needsInvite := w.Kind == chat.WarnUninvited || w.Kind == chat.WarnInviteEnded
 		mayInvite := needsInvite && MayInvite(r)
-		concernsAll := w.Kind == chat.WarnStray || w.Kind == chat.WarnLateRefusal || w.Kind == chat.WarnReordered
+		concernsAll := slices.Contains(conflictsOfAll, w.Kind)
 		concernsUser := concernsAll || r.Admin || mayInvite
 		if text := conflictPhrases[w.Kind]; text != "" && w.RoomID == r.ID && concernsUser {
 			banner += "\n" + lang.Tr(text, locale.Args{"Names": markup.VisibleLine(lang.Names(w.Members))})

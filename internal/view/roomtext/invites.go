@@ -15,7 +15,11 @@ func InviteAccess(lang locale.Language, r *chat.Room) string {
 	if slices.Contains(r.Rules, chat.RuleAsk) {
 		about = phrase.InviteAsk
 	}
-	return lang.Tr(about) + " " + lang.Tr(phrase.InviteHistory)
+	history := phrase.InviteHistory
+	if len(r.Continues) > 0 {
+		history = phrase.InviteSuccessor
+	}
+	return lang.Tr(about) + " " + lang.Tr(history)
 }
 
 // InviteLimits describes when an invite expires and how many people have used it.

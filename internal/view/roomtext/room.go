@@ -33,12 +33,17 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 	switch {
 	case r.State == chat.Archived:
 		return lang.Tr(phrase.DeleteArchiveSure, room)
+	case len(r.Continues) > 0 && r.State == chat.Joining:
+		return lang.Tr(phrase.LeaveFollowing)
 	case !MayWrite(r):
 		return lang.Tr(phrase.RemoveRoomSure, room)
-	case len(chat.ByPerson(members)) == 1 && r.Kind != chat.Direct:
+	case len(chat.ByPerson(members)) == 1 && r.Kind != chat.Direct && len(r.Continues) == 0:
 		return lang.Tr(phrase.LeaveLast, room)
 	}
 	text := lang.Tr(phrase.LeaveSure, room)
+	if len(r.Continues) > 0 {
+		text += " " + lang.Tr(phrase.LeaveReturns)
+	}
 	if hasOtherOwnDevice(members) {
 		text += " " + lang.Tr(phrase.LeaveDevices)
 	}

@@ -49,7 +49,7 @@ func idsOf(messages []*chat.Message) string {
 
 // inAlbum reports whether m is a displayable picture that was sent as part of an album.
 func inAlbum(m *chat.Message) bool {
-	if m.Album == "" || m.Blocked {
+	if m.Album == "" || m.Blocked || m.LeftBehind {
 		return false
 	}
 	return m.Kind.Said() && IsPicture(m.File) && HasContent(*m)

@@ -259,6 +259,10 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	if m.EditUndelivered {
 		return
 	}
+	if m.EditOnlyMailed { // the readers have read another text
+		r.Delivery, r.mailed = DeliveryReceived, true
+		return
+	}
 	r.mailed = m.Mailed
 	if roomtext.Delivered(m) {
 		r.Delivery = DeliveryReceived
@@ -383,7 +387,10 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 			r.Forwarded = lang.Tr(phrase.Forwarded, locale.Args{"Name": markup.VisibleLine(m.Forwarded)})
 		}
 		if m.Blocked && r.Note == "" {
-			return foldBlocked(lang, &r)
+			return fold(&r, lang.Tr(phrase.BlockedMessage))
+		}
+		if m.LeftBehind && r.Note == "" {
+			return fold(&r, lang.Tr(phrase.LeftBehindMessage))
 		}
 	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle,
 		chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice,
@@ -614,8 +621,8 @@ func PlainLine(lang locale.Language, text string) string {
 	return strings.ReplaceAll(strings.Join(words, " "), "\n", " ")
 }
 
-// foldBlocked returns the collapsed row for a blocked person's message. Expanding it reveals only the text.
-func foldBlocked(lang locale.Language, r *Row) Row {
+// fold returns the collapsed row for a message that is shown only on request. Expanding it reveals only the text.
+func fold(r *Row, note string) Row {
 	return Row{
 		Key:       r.Key,
 		Name:      r.Name,
@@ -625,7 +632,7 @@ func foldBlocked(lang locale.Language, r *Row) Row {
 		at:        r.at,
 		Tentative: r.Tentative,
 		Body:      r.Body,
-		Note:      lang.Tr(phrase.BlockedMessage),
+		Note:      note,
 		Blocked:   true,
 	}
 }

@@ -121,6 +121,26 @@ func (m Mark) tentativeAmong(recent *chat.Page) chat.MessageSet {
 	return chat.MessageSetOf(ids...)
 }
 
+// withReceipts adds to mark what the person's read receipts cover. A browser keeps a mark for each computer's address, so the
+// mark lacks what the person has read at another address.
+func (p *Phone) withReceipts(ctx context.Context, mark Mark) Mark {
+	room, _ := p.cache.Room(ctx, p.cache.room) // empty after an error
+	for i := range room.Readers {
+		receipts := &room.Readers[i]
+		if receipts.ID != p.person {
+			continue
+		}
+		if upTo := present.FinalPosition(min(receipts.UpTo, room.FinalIndex)); upTo > mark.UpTo {
+			mark.UpTo = upTo
+			if !isFinal(mark.Position) || mark.Position < upTo {
+				mark.Position, mark.ID = upTo, ""
+			}
+		}
+		mark.Beyond = mark.Beyond.Union(receipts.Beyond)
+	}
+	return mark
+}
+
 // errMoved means that the message to be marked as read has changed its position. The session retries after the next change.
 var errMoved = chat.Errorf(chat.CodeBusy, "The message is not final yet.")
 

@@ -19,6 +19,7 @@ type roomNode struct {
 	finals   int
 	seq      map[string]int // last number in each chain
 	caches   *RoomCaches
+	readers  []chat.Reader
 	onPage   func() // runs once, after the next page has been read
 }
 
@@ -67,7 +68,7 @@ func (n *roomNode) Changes(context.Context) <-chan chat.Changes { return nil }
 func (n *roomNode) Members(context.Context, string) ([]chat.Member, error) { return nil, nil }
 
 func (n *roomNode) Room(_ context.Context, id string) (chat.Room, error) {
-	return chat.Room{ID: id}, nil
+	return chat.Room{ID: id, FinalIndex: uint64(n.finals), Readers: n.readers}, nil
 }
 
 func (n *roomNode) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) {
@@ -318,5 +319,20 @@ func TestFailoverMarksOnlyTheMessagesOfItsGapAsRead(t *testing.T) {
 		if mark, _ := p.Mark(); !mark.Beyond.Has("elsewhere/3") {
 			t.Errorf("the mark %+v has lost a message that only the previous node has", mark)
 		}
+	}
+}
+
+func TestMarkFromAnotherAddressGainsWhatTheReceiptsCover(t *testing.T) {
+	n := newRoomNode()
+	first := n.write("ben", 1)
+	n.write("ben", 2)
+	tentative := n.write("cai", 3)
+	n.write("ben", 4)
+	n.finalize(1)
+	n.finalize(2)
+	n.readers = []chat.Reader{{Person: chat.Person{ID: "kim"}, UpTo: uint64(n.finals), Beyond: chat.MessageSetOf(tentative)}}
+	stale := Mark{Room: "room", Position: n.messages[1].Position, ID: first}
+	if r := n.room(t, n.phone(t, stale.Text(1))); r.Unread != 1 {
+		t.Errorf("%d messages are unread, want 1", r.Unread)
 	}
 }

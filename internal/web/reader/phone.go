@@ -50,7 +50,7 @@ func (as *RoomCaches) NewPhone(
 		unread:       unread{of: who, people: a.names},
 	}
 	if mark, ok := p.locate(ctx, read); ok {
-		p.setMark(mark)
+		p.setMark(p.withReceipts(ctx, mark))
 	} else if recent, _ := a.recent(ctx); len(recent.Messages) > 0 {
 		last := &recent.Messages[len(recent.Messages)-1]
 		upTo := Mark{Room: room, Position: last.Position, ID: last.ID}

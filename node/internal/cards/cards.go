@@ -173,19 +173,21 @@ func (k *Manager) reader(ctx context.Context, r *replica.Room, username string) 
 func (k *Manager) withRoomCards(ctx context.Context, r *replica.Room, f func(*roomCards) error) error {
 	k.mu.Lock()
 	t := k.tables[r.ID]
-	if origin := r.View().Origin; t == nil || t.room != r || t.origin != origin {
+	v := r.View()
+	if t == nil || t.room != r || t.origin != v.Origin || !slices.Equal(t.followed, v.Followed) {
 		for id, other := range k.tables {
 			if !other.room.IsArchive() && k.rooms.Room(id) == nil {
 				delete(k.tables, id)
 			}
 		}
 		t = &roomCards{
-			room:    r,
-			origin:  origin,
-			store:   k.host.Store,
-			history: k.history,
-			turn:    make(chan struct{}, 1),
-			boards:  map[string]*board{},
+			room:     r,
+			origin:   v.Origin,
+			followed: v.Followed,
+			store:    k.host.Store,
+			history:  k.history,
+			turn:     make(chan struct{}, 1),
+			boards:   map[string]*board{},
 		}
 		k.tables[r.ID] = t
 	}

@@ -22,11 +22,12 @@ const maxFramingMoves = 2 * chat.MaxCards
 
 // roomCards caches the cards of one room. The channel turn acts as its mutex.
 type roomCards struct {
-	room    *replica.Room
-	origin  ordering.Origin // changes when the room starts over, which can give final moves other positions (P11)
-	store   *storage.Store
-	history *history.History
-	turn    chan struct{}
+	followed []ordering.RoomID // the successors at the time of caching, which decide whose moves count
+	room     *replica.Room
+	origin   ordering.Origin // changes when the room starts over, which can give final moves other positions (P11)
+	store    *storage.Store
+	history  *history.History
+	turn     chan struct{}
 
 	boards map[string]*board
 	// frames caches the newest cards, oldest first, with only their opening and closing moves applied.
@@ -132,6 +133,9 @@ func (t *roomCards) read(ctx context.Context, b *board) error {
 			continue
 		}
 		final = final && row.Index > 0
+		if t.room.View().IsAfterLeavingBehind(row) {
+			continue
+		}
 		if err := t.play(ctx, b, row, final); err != nil {
 			return err
 		}

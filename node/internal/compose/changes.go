@@ -44,6 +44,10 @@ func (s *Sender) mayChange(
 			WithHint("Results are counted automatically by every member's computer.")
 	case d.Kind == chat.KindEdited && !own:
 		return 0, chat.Errorf(chat.CodeForbidden, "Only %s can edit this message.", m.Author())
+	case d.Kind == chat.KindDeleted && !own && !decides && r.View().IsContinued():
+		return 0, chat.Errorf(chat.CodeForbidden,
+			"This message is from before the conversation was continued, and you did not have the right to delete it there.").
+			WithHint("You can delete it for yourself.")
 	case d.Kind == chat.KindDeleted && !own && !decides:
 		return 0, chat.Errorf(chat.CodeForbidden, "Only %s or an administrator can delete this message.", m.Author())
 	case d.Kind == chat.KindDeleted && !own:

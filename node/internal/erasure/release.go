@@ -55,6 +55,8 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 		}
 		switch {
 		case r.View().IsAfterLeavingBehind(&d) && !of.Line.Empty():
+		case r.View().MayBeDisowned(&d) && !of.Line.Empty():
+			waits = true // following the offer would bring the message back
 		case roomview.IsVoidDeletion(&d, &of, overruled):
 			waits = true // the entry that overrules it may be overruled in turn
 		case d.Index == 0:

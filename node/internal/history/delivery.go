@@ -42,22 +42,29 @@ func (h *History) hasUndeliveredChange(ctx context.Context, r *replica.Room, las
 	return false
 }
 
-// isChangeUndelivered reports whether the user's newest edit or deletion of a message is known to have reached nobody. That is
+// addChangeDelivery notes in m if the user's newest edit or deletion of it is known to have reached no other member. That is
 // not known while a phone is connected here, or if phones are the only audience, because a phone does not confirm a change.
-func (h *History) isChangeUndelivered(ctx context.Context, r *replica.Room, of *storage.Row) bool {
+func (h *History) addChangeDelivery(ctx context.Context, r *replica.Room, m *chat.Message, of *storage.Row) {
 	v := r.View()
 	isServedHere := func(p *roomview.Phone) bool { return p.At(v.Origin.Device) }
 	if !v.HasAudience() {
-		return false
+		return
 	}
 	if slices.ContainsFunc(v.Phones.List, isServedHere) && (v.Room.Members == 1 || h.hasOpenPage(ctx, r)) {
-		return false
+		return
 	}
 	change := h.Deletion(ctx, r, of)
 	if change == nil {
 		change = h.NewestEdit(ctx, r, of)
 	}
-	return change != nil && !h.isDelivered(ctx, r, change)
+	if change == nil {
+		return
+	}
+	var status chat.Message
+	h.addDelivery(ctx, r, &status, change)
+	if status.Received <= 1 {
+		m.EditUndelivered, m.EditOnlyMailed = !status.Mailed, status.Mailed
+	}
 }
 
 // hasOpenPage reports whether a phone user has the room open at this node.

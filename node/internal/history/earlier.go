@@ -69,7 +69,8 @@ func (c chain) startingPage(ctx context.Context, q chat.PageQuery) (page chat.Pa
 		q.After, depth = earlier.SplitPosition(q.After)
 	case !q.At.IsZero():
 		for depth = len(c.rooms) - 1; depth > 0; depth-- {
-			if page, err := c.pageAt(ctx, depth, q); err != nil || len(page.Messages) > 0 {
+			page, err = c.pageAt(ctx, depth, q)
+			if err != nil || len(page.Messages) > 0 {
 				return page, depth, err
 			}
 		}

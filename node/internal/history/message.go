@@ -48,7 +48,9 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	m.Mine = isOwnAdminAction(ctx, r, v, &m, &row) || h.isMine(ctx, row.ClientKey)
 	if m.Mine || onPhone && host.PhoneOf(ctx) != nil {
 		h.addDelivery(ctx, r, &m, &row)
-		m.EditUndelivered = (m.Edited || m.Deleted()) && h.isChangeUndelivered(ctx, r, &row)
+		if m.Edited || m.Deleted() {
+			h.addChangeDelivery(ctx, r, &m, &row)
+		}
 	}
 	return m
 }
@@ -125,6 +127,9 @@ func (h *History) addAuthor(ctx context.Context, v *roomview.View, m *chat.Messa
 		m.Sender = cmp.Or(m.Sender, author.Name)
 	}
 	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
+	if m.Kind.Said() && v.IsAfterLeavingBehind(row) {
+		m.LeftBehind, m.Tag = true, m.SenderID[:8]
+	}
 	if h.people.Blocks.Hides(ctx, row.ClientKey) {
 		m.Blocked = !v.Private() || h.followsBlock(ctx, v.Meta.ID, row)
 	}

@@ -153,7 +153,7 @@ func (p *Planner) stateOf(ctx context.Context, r *replica.Room) roomState {
 		return roomState{}
 	}
 	state := roomState{entries: v.Entries, activeMS: old.activeMS, hosted: hosted, secret: secret, shared: shared}
-	state.past, _ = r.PastSecrets(ctx) // fails only if the room has stopped
+	state.past, _ = r.PastSecrets(ctx)                                       // fails only if the room has stopped
 	newest, _, _, _ := p.Host.Store.Page(ctx, r.ID, storage.Query{Limit: 1}) // an error only affects the order
 	now := time.Now().UnixMilli()
 	justInvited := cached && len(hosted.Own) > len(old.hosted.Own)

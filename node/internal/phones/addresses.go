@@ -399,7 +399,7 @@ func (b *addressBook) addressFor(secret string, now time.Time) *address {
 	for _, a := range b.addresses {
 		r := b.rooms.Room(a.Room)
 		rm := b.table.served[a.Room]
-		if r == nil || rm == nil {
+		if r == nil || rm == nil || r.View().IsContinued() {
 			continue
 		}
 		isUsable := !a.Projector && !b.hasEnded(a, now)
@@ -439,12 +439,20 @@ func (b *addressBook) whyClosed(secret string, now time.Time) error {
 	if a := b.formerlyServed[secret]; a != nil && b.hasLostRoom(a) {
 		return errNotServing
 	}
+	var why error = errExpired
 	for id, rm := range b.table.served {
-		if r := b.rooms.Room(id); r != nil && rm.opensElsewhere(r.View(), secret, now) {
+		r := b.rooms.Room(id)
+		if r == nil {
+			continue
+		}
+		switch maker, found := rm.makerOf(r.View(), secret, now); {
+		case found && r.View().HasLeftBehind(maker):
+			why = errCodeLeftBehind
+		case found:
 			return errNotServing
 		}
 	}
-	return errExpired
+	return why
 }
 
 // KeepOpen binds the configured port from now on, whether or not an address is valid.

@@ -74,14 +74,20 @@ func (n *notice) serves(v *roomview.View, now time.Time) bool {
 
 // opensElsewhere reports whether secret belongs to a valid address of another member.
 func (rm *room) opensElsewhere(v *roomview.View, secret string, now time.Time) bool {
+	_, found := rm.makerOf(v, secret, now)
+	return found
+}
+
+// makerOf returns the other member that has a valid address with secret.
+func (rm *room) makerOf(v *roomview.View, secret string, now time.Time) (maker ordering.DeviceKey, found bool) {
 	hash := hashIn(rm.id, secret)
 	matches := func(a ordering.Address) bool { return a.Hash == hash && isOpen(a, now) }
 	for d, n := range rm.notices {
 		if d != v.Origin.Device && slices.ContainsFunc(n.Addresses, matches) && v.MayInviteAt(d) {
-			return true
+			return d, true
 		}
 	}
-	return false
+	return maker, false
 }
 
 // errNotServing is a temporary error, so the page keeps its person and tries other members.

@@ -53,9 +53,7 @@ func (b *addressBook) roomsToShare(now time.Time) map[ordering.RoomID]bool {
 		if r == nil {
 			continue
 		}
-		v := r.View()
-		takesPart := v.Inside() && !v.IsContinued()
-		if takesPart && v.SharesPhones() && rm.hasCodeElsewhere(v, now) {
+		if v := r.View(); v.Inside() && v.SharesPhones() && rm.hasCodeElsewhere(v, now) {
 			rooms[id] = true
 		}
 	}

@@ -20,6 +20,11 @@ import (
 // errMoved ends a session in the earlier room. It is temporary, so the page signs in again.
 var errMoved = chat.Errorf(chat.CodeBusy, "This conversation continues in a new one.")
 
+// errCodeLeftBehind is final, so that the page does not go on to the computer that made the code, which may be in other hands.
+var errCodeLeftBehind = chat.Errorf(chat.CodeForbidden,
+	"This conversation has gone on without the computer that made your QR code.").
+	WithHint("Ask another member for a new QR code, and do not use the old one again.")
+
 // RepeatDecisions removes and signs out the same phone users in successor as in the room of old.
 func (s *Service) RepeatDecisions(ctx context.Context, old *roomview.View, successor *replica.Room) error {
 	for _, p := range old.Phones.List {
@@ -43,7 +48,7 @@ func (s *Service) RepeatDecisions(ctx context.Context, old *roomview.View, succe
 	return nil
 }
 
-// Move serves the phone users and the codes of old in successor from now on.
+// Move serves the phone users and the codes of old in successor from now on. With the rooms swapped, it undoes that.
 func (s *Service) Move(ctx context.Context, old, successor *replica.Room) error {
 	return errors.Join(s.movePeople(ctx, old, successor), s.moveAddresses(ctx, old.ID, successor.ID))
 }
@@ -79,7 +84,13 @@ func (s *Service) moveAddresses(ctx context.Context, from, to ordering.RoomID) e
 	defer s.addressBook.changing.Unlock()
 	defer s.wake.Wake()
 	for _, a := range s.addresses {
-		if a.Room != from || a.Shared {
+		if a.Room != from {
+			continue
+		}
+		if a.Shared { // it stays, so that the pages can be told where they stand
+			s.table.mu.Lock()
+			s.endSessionsOf(a)
+			s.table.mu.Unlock()
 			continue
 		}
 		moved := s.copyFor(a, to)
@@ -117,6 +128,11 @@ func (s *Service) replaceAddress(a, moved *address) {
 	addresses := slices.Clone(s.addresses)
 	addresses[slices.Index(addresses, a)] = moved
 	s.addresses = addresses
+	s.endSessionsOf(a)
+}
+
+// endSessionsOf makes the pages that came through a sign in again. The caller must hold s.table.mu.
+func (s *Service) endSessionsOf(a *address) {
 	for _, open := range s.bySecret {
 		for x := range open {
 			if x.address == a {

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/internal/earlier"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
 
@@ -50,4 +51,23 @@ func (g *Registry) findPredecessor(ctx context.Context, ref string) *replica.Roo
 		}
 	}
 	return nil
+}
+
+// ReachesLeftBehind reports whether the other person of a direct conversation has a device that a group has left behind, and that
+// has been neither unlinked nor invited to that group since.
+func (g *Registry) ReachesLeftBehind(direct *roomview.View) bool {
+	for _, r := range g.All() {
+		v := r.View()
+		for d := range v.LeftBehind {
+			hasDevice := func(id ordering.RoomID) bool {
+				successor := g.Room(id)
+				return successor != nil && successor.View().Inside() && successor.View().Member[d]
+			}
+			owner, _ := v.OwnerOf(d)
+			if owner.Person == direct.Pair.Other && !direct.Former(d) && !slices.ContainsFunc(v.Followed, hasDevice) {
+				return true
+			}
+		}
+	}
+	return false
 }

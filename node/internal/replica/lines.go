@@ -317,10 +317,19 @@ func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []stora
 func (ls *lines) isHistory(e *ordering.Entry) bool {
 	isGroup := ls.state.pair == ordering.Pair{}
 	predatesAdmission := e.Seq <= ls.state.meta.Target[e.Origin] && !ls.restored
-	if !isGroup || !predatesAdmission {
+	if !isGroup || !predatesAdmission || ls.followsAdmission(e) {
 		return false
 	}
 	return !ls.People.Linked.WasIn(ls.ID, e.WallMS) && !ls.wasAlreadyIn(e) && !ls.Siblings.IsOffered(ls.ID)
+}
+
+// followsAdmission reports whether the author of e knew of the admission by which this device is joining. A device may be
+// admitted long before it fetches the room.
+func (ls *lines) followsAdmission(e *ordering.Entry) bool {
+	g, self := ls.state.core.Graph(), ls.state.self.Device
+	isOwn := func(o ordering.Origin) bool { return o.Device == self }
+	isInEarlierStay := !g.EverWent(self) && slices.ContainsFunc(ls.state.meta.Target.Origins(), isOwn)
+	return !isInEarlierStay && g.WasMemberAt(e.ID(), self)
 }
 
 // wasAlreadyIn reports whether this device has taken part in the room without a break since before e was written.

@@ -122,7 +122,7 @@ func (r *Room) ReceiveSealedMarks(
 			return nil, true, err
 		}
 	}
-	return notices, retry, nil
+	return notices, retry, nil //nolint:nilerr // asking again would bring the same malformed marks
 }
 
 func (r *Room) notifyMarks() {

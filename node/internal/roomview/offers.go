@@ -2,7 +2,6 @@ package roomview
 
 import (
 	"encoding/base64"
-	"encoding/binary"
 	"slices"
 
 	"tertulia/chat"
@@ -15,40 +14,48 @@ type Offer struct {
 	Successor ordering.RoomID
 	Without   []ordering.DeviceKey // the devices that the author has chosen to leave behind
 	Kept      []ordering.DeviceKey // the devices that the author has admitted to the successor
+	Seen      ordering.Vector      // the entries of the devices in Without that the author had
 
 	By      ordering.DeviceKey // the author of the line
 	Arrival uint64             // the line's storage.Row.Arrival
 }
 
-const (
-	keySize         = len(ordering.DeviceKey{})
-	offerHeaderSize = len(ordering.RoomID{}) + 2
-)
-
 // Text returns the text of the line that makes the offer.
 func (o *Offer) Text() string {
-	b := binary.BigEndian.AppendUint16(slices.Clone(o.Successor[:]), uint16(len(o.Without)))
+	var out ordering.Encoder
+	out.Raw(o.Successor[:])
+	out.Vector(o.Seen)
+	out.U16(uint16(len(o.Without)))
 	for _, d := range slices.Concat(o.Without, o.Kept) {
-		b = append(b, d[:]...)
+		out.Raw(d[:])
 	}
-	return base64.StdEncoding.EncodeToString(b)
+	return base64.StdEncoding.EncodeToString(out.B)
 }
 
 // ParseOffer reverses [Offer.Text]. It returns false for a malformed text, and for the empty text that withdraws an offer.
 func ParseOffer(text string) (o Offer, ok bool) {
 	b, err := base64.StdEncoding.DecodeString(text)
-	if err != nil || len(b) < offerHeaderSize || (len(b)-offerHeaderSize)%keySize != 0 {
+	if err != nil {
 		return Offer{}, false
 	}
+	in := ordering.Decoder{B: b}
+	in.Fill(o.Successor[:])
+	o.Seen = in.Vector()
+	without := int(in.U16())
 	var devices []ordering.DeviceKey
-	for key := range slices.Chunk(b[offerHeaderSize:], keySize) {
-		devices = append(devices, ordering.DeviceKey(key))
+	for len(in.B) > 0 && in.Err == nil {
+		devices = append(devices, in.Device())
 	}
-	without := int(binary.BigEndian.Uint16(b[len(o.Successor):]))
-	if without > len(devices) {
+	if in.Err != nil || without > len(devices) {
 		return Offer{}, false
 	}
-	return Offer{Successor: ordering.RoomID(b), Without: devices[:without], Kept: devices[without:]}, true
+	o.Without, o.Kept = devices[:without], devices[without:]
+	return o, true
+}
+
+// Disowns reports whether a line is by a device that the offer leaves behind, and was unknown to the offer's author.
+func (o *Offer) Disowns(line ordering.EntryID) bool {
+	return slices.Contains(o.Without, line.Origin.Device) && line.Seq > o.Seen[line.Origin]
 }
 
 // IsContinued reports whether the user has followed an offer, so that a successor stands for this room.
@@ -84,34 +91,39 @@ func (v *View) Creator() ordering.DeviceKey {
 }
 
 // FindLeftBehind returns the value of [View.LeftBehind].
-func (v *View) FindLeftBehind() map[ordering.DeviceKey]uint64 {
-	var leftBehind map[ordering.DeviceKey]uint64
+func (v *View) FindLeftBehind() map[ordering.DeviceKey]bool {
+	var leftBehind map[ordering.DeviceKey]bool
 	for _, successor := range v.Followed {
 		o := v.OfferOf(successor, ordering.DeviceKey{})
 		if o == nil {
 			continue
 		}
 		if leftBehind == nil {
-			leftBehind = make(map[ordering.DeviceKey]uint64)
+			leftBehind = make(map[ordering.DeviceKey]bool)
 		}
 		for _, d := range o.Without {
-			leftBehind[d] = o.Arrival
+			leftBehind[d] = true
 		}
 	}
 	return leftBehind
 }
 
 // HasLeftBehind reports whether the user has followed an offer that leaves d behind.
-func (v *View) HasLeftBehind(d ordering.DeviceKey) bool {
-	_, isLeftBehind := v.LeftBehind[d]
-	return isLeftBehind
+func (v *View) HasLeftBehind(d ordering.DeviceKey) bool { return v.LeftBehind[d] }
+
+// IsAfterLeavingBehind reports whether an offer that the user has followed disowns a line. Its device may be stolen, so such a
+// line must not change the messages and cards that the successor shows.
+func (v *View) IsAfterLeavingBehind(line *storage.Row) bool {
+	return slices.ContainsFunc(v.Offers, func(o Offer) bool {
+		return slices.Contains(v.Followed, o.Successor) && o.Disowns(line.ID)
+	})
 }
 
-// IsAfterLeavingBehind reports whether a line is by a device that was left behind, and has arrived after that offer. The
-// device may be stolen, so such a line must not change the messages that the successor shows.
-func (v *View) IsAfterLeavingBehind(line *storage.Row) bool {
-	offered, isLeftBehind := v.LeftBehind[line.ID.Origin.Device]
-	return isLeftBehind && line.Arrival > offered
+// MayBeDisowned reports whether an offer that the user can still follow disowns a line.
+func (v *View) MayBeDisowned(line *storage.Row) bool {
+	return !v.IsContinued() && slices.ContainsFunc(v.Offers, func(o Offer) bool {
+		return slices.Contains(o.Kept, v.Origin.Device) && o.Disowns(line.ID)
+	})
 }
 
 // OpenOffers returns the offers that the user has not followed, except for those of devices that were left behind.

@@ -120,8 +120,8 @@ type View struct {
 	Offers []Offer
 	// Followed has the successors to which the user has followed. It has several only after rival offers.
 	Followed []ordering.RoomID
-	// LeftBehind has the devices that those successors leave behind. The value is the Offer.Arrival of the offer.
-	LeftBehind map[ordering.DeviceKey]uint64
+	// LeftBehind has the devices that those successors leave behind.
+	LeftBehind map[ordering.DeviceKey]bool
 
 	// SaidGone has the members that say that they have left or were removed, while the graph lacks that entry. They
 	// receive nothing, and are not shown as online.

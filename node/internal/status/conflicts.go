@@ -45,6 +45,9 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 	if rp.hasLateRefusal(v) {
 		add(chat.WarnLateRefusal, v.Room.With.Called())
 	}
+	if v.Pair.Kind == chat.Direct && rp.rooms.ReachesLeftBehind(v) {
+		add(chat.WarnLeftBehind, v.Room.With.Called())
+	}
 	return all
 }
 

@@ -398,7 +398,8 @@ function useDoor(door: Door) {
 async function knock(channel: Channel, door: Door) {
   if (channel.server === own) {
     common.set(`door/${secret}`, door);
-    if (door.continues?.includes(state.door?.roomId ?? "")) return startOver();
+    const continues = (newer?: Door, older?: Door) => newer?.continues?.includes(older?.roomId ?? "");
+    if (continues(door, state.door) || continues(state.door, door)) return startOver();
     useDoor(door);
     if (movedTo(door.page)) return stop();
     if (!door.page) void followMailbox();
@@ -426,7 +427,7 @@ async function knock(channel: Channel, door: Door) {
   channel.send({ ...person, room, at: state.at, seen, watching, claim: !!claimed, askSimilar, internet: wantsInternet });
 }
 
-/** Loads the page again, because all of its state belongs to a room that has been continued in another one. */
+/** Loads the page again, because all of its state belongs to another part of a conversation that has been continued. */
 function startOver() {
   stop();
   location.reload();

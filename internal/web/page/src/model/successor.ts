@@ -11,6 +11,7 @@ export function inheritPerson({ roomId, continues = [] }: Door): void {
   const room = continues.find((id) => new Shelf(`tertulia/${id}/`).get("seed"));
   if (!room || !roomId || saved.get("seed")) return;
   const earlier = new Shelf(`tertulia/${room}/`);
+  if (earlier.get("inheritedBy") === roomId) return; // the browser has given the person up since
   for (const name of identity) saved.set(name, earlier.get(name));
   saveText(roomId, earlier.get<string>(`text/${room}`) ?? savedText(roomId));
   for (const item of earlier.all<{ draft: Draft; taken?: number }>("out/")) {
@@ -18,5 +19,6 @@ export function inheritPerson({ roomId, continues = [] }: Door): void {
     const draft = { ...item.draft, room: roomId, replyTo: undefined };
     saved.set(`out/${draft.clientId}`, { ...item, draft, quote: undefined, follows: undefined });
   }
-  earlier.clear();
+  earlier.clear("out/");
+  earlier.set("inheritedBy", roomId); // the person stays, because the offer may be taken back
 }
