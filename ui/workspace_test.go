@@ -44,7 +44,7 @@ func (n *linkedNode) changeElsewhere(w chat.Workspace) {
 	n.Mu.Lock()
 	n.shared = w
 	n.Mu.Unlock()
-	n.Signal()
+	n.Report(chat.Changes{Node: true})
 }
 
 // holds returns a condition that is checked under the node's lock.
@@ -97,7 +97,7 @@ func TestOfferToContinueIsFollowedFromTheAdviceBar(t *testing.T) {
 		r.Offers = []chat.Offer{{Successor: "b", By: "Bruno", LeftOut: []string{"Carla"}, Included: true}}
 	})
 	s.Until("the offer", s.win.room.Advice.Root.Visible)
-	s.Press(phrase.OfferFollow)
+	s.win.room.Advice.Action.OnTapped()
 	s.Until("the node follows", n.holds(func() bool { return n.followed == "b" }))
 }
 
@@ -105,7 +105,7 @@ func TestWindowSaysThatAGroupOfPhonesDependsOnThisComputer(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.OnlyCopy, r.Phones, r.Total = true, 2, adviceAfter })
 	s.reopen()
-	s.Until("the advice", func() bool { return s.Reads(phrase.OnlyCopy) })
+	s.Until("the advice", func() bool { return s.win.room.Advice.Text.String() == phrase.OnlyCopy })
 	s.win.room.Advice.Close.OnTapped()
 	if !s.stateNow().Rooms["a"].AdvisedCopy {
 		t.Error("the closed advice is not remembered")
