@@ -168,7 +168,7 @@ vet:
 
 # The page's checkers and the drivers of its tests. Building needs none of them.
 page-tools:
-	@command -v npm >/dev/null || { echo "The page for phones is checked with npm: install Node.js 20 or later." >&2; exit 1; }
+	@command -v npm >/dev/null || { echo "The page for phones is checked with npm: install Node.js 26 or later." >&2; exit 1; }
 	@cd $(PAGE) && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; }
 
 # Storage is apart from the nodes, again because of the disk.

@@ -15,7 +15,7 @@ import (
 func (m *member) reads(args ...string) string {
 	m.t.Helper()
 	var b strings.Builder
-	for _, text := range strings.Split(m.command(append([]string{"history", "--json"}, args...)...), "\n") {
+	for text := range strings.SplitSeq(m.command(append([]string{"history", "--json"}, args...)...), "\n") {
 		var l struct {
 			Event, ID, Text string
 			Edited, Pinned  bool

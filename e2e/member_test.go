@@ -120,8 +120,7 @@ func (m *member) command(args ...string) string {
 	cmd.Env = cleanEnv()
 	out, err := cmd.Output()
 	if err != nil {
-		var exit *exec.ExitError
-		if errors.As(err, &exit) {
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 			m.t.Fatalf("%v: %v: %s", args, err, exit.Stderr)
 		}
 		m.t.Fatal(err)

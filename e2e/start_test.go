@@ -62,7 +62,7 @@ func bareRoot(t *testing.T, path string) string {
 		return root // static
 	}
 	for l := range strings.Lines(string(out)) {
-		for _, f := range strings.Fields(l) {
+		for f := range strings.FieldsSeq(l) {
 			if !strings.HasPrefix(f, "/") {
 				continue
 			}

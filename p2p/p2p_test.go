@@ -1253,7 +1253,7 @@ func TestRunLeavesNoGoroutines(t *testing.T) {
 		}
 	}
 	// Run has waited for ours; libp2p's own need not be done yet, and may still bring a stream.
-	for _, g := range strings.Split(stacks(), "\n\n") {
+	for g := range strings.SplitSeq(stacks(), "\n\n") {
 		isOurs := strings.Contains(g, "tertulia/p2p.") && !strings.Contains(g, "created by github.com/libp2p/")
 		isOfTest := strings.Contains(g, "testing.tRunner") || strings.Contains(g, "created by tertulia/p2p.start ")
 		hasReturned := strings.Contains(g, "runtime.goexit1")

@@ -1,6 +1,6 @@
 module tertulia/packaging/tools
 
-go 1.26.0
+go 1.27.0
 
 tool (
 	fyne.io/tools/cmd/fyne

@@ -91,8 +91,8 @@ func fillValue(t *testing.T, v reflect.Value) {
 			fillValue(t, v.Index(i))
 		}
 	case kind == reflect.Struct:
-		for i := range v.NumField() {
-			fillValue(t, v.Field(i))
+		for _, field := range v.Fields() {
+			fillValue(t, field)
 		}
 	default:
 		t.Fatalf("fillValue has no sample of %s", v.Type())

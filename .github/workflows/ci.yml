@@ -26,7 +26,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:
-      image: golang:1.26-bookworm # the tests use Debian's packages
+      image: golang:1.27-bookworm # the tests use Debian's packages
       options: --privileged --init # the tests create network namespaces and mount small disks
     steps:
       - uses: actions/checkout@v4
@@ -35,7 +35,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       - uses: actions/cache@v4
         with:
           path: |

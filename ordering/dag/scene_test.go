@@ -174,8 +174,7 @@ func (a *author) remove(b *author) ordering.Verified {
 }
 
 func reason(err error) ordering.Reason {
-	var r *ordering.Refusal
-	if errors.As(err, &r) {
+	if r, ok := errors.AsType[*ordering.Refusal](err); ok {
 		return r.Reason
 	}
 	return ""

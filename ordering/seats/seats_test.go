@@ -25,7 +25,7 @@ func member(i int, instance byte) ordering.Origin {
 func room(t *testing.T, s string) []Candidate {
 	t.Helper()
 	var cs []Candidate
-	for _, f := range strings.Fields(s) {
+	for f := range strings.FieldsSeq(s) {
 		c := Candidate{Up: true, StableFor: time.Hour, CaughtUp: true}
 		i, instance := int(f[0]-'0'), byte('a')
 		for _, r := range f[1:] {
@@ -56,7 +56,7 @@ func room(t *testing.T, s string) []Candidate {
 }
 
 func origins(s string) (list []ordering.Origin) {
-	for _, f := range strings.Fields(s) {
+	for f := range strings.FieldsSeq(s) {
 		instance := byte('a')
 		if len(f) > 1 {
 			instance = f[1]

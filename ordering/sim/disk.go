@@ -50,9 +50,9 @@ type commitAt struct {
 
 // committedBefore returns the commit index as of time t.
 func (d *disk) committedBefore(t time.Duration) uint64 {
-	for i := len(d.commits) - 1; i >= 0; i-- {
-		if d.commits[i].at <= t {
-			return d.commits[i].index
+	for _, v := range slices.Backward(d.commits) {
+		if v.at <= t {
+			return v.index
 		}
 	}
 	return 0

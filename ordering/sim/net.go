@@ -203,8 +203,7 @@ func (n *node) checkRefusal(err error) {
 	if err == nil {
 		return
 	}
-	var refusal *ordering.Refusal
-	if errors.As(err, &refusal) {
+	if refusal, ok := errors.AsType[*ordering.Refusal](err); ok {
 		mayFork := n.w.faults.Has(OldImage) || n.w.faults.Has(Fork)
 		expectedFork := refusal.Reason == ordering.Fork && mayFork
 		if refusal.Reason == ordering.Duplicate || expectedFork {

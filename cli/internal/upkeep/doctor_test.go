@@ -82,9 +82,9 @@ func spread(v reflect.Value, text string) {
 			v.SetString(text)
 		}
 	case reflect.Struct:
-		for i := range v.NumField() {
-			if v.Field(i).CanSet() {
-				spread(v.Field(i), text)
+		for _, field := range v.Fields() {
+			if field.CanSet() {
+				spread(field, text)
 			}
 		}
 	case reflect.Slice:

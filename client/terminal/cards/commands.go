@@ -453,7 +453,7 @@ func hasAll(c *chat.Card, choices []int) bool {
 func numbersIn(text string) (all []int, err error) {
 	wrong := chat.Errorf(chat.CodeInvalid, "%q is not the number of an option.", text).
 		WithHint("Write a number such as 2, or 1,3 for several options.")
-	for _, word := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
+	for word := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
 		n, err := strconv.Atoi(word)
 		if err != nil {
 			return nil, wrong

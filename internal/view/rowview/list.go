@@ -1,5 +1,7 @@
 package rowview
 
+import "slices"
+
 import "iter"
 
 // List is an immutable linked list. Unlike a slice, it keeps a [Row] comparable with ==. The zero value is
@@ -15,8 +17,8 @@ type link[T comparable] struct {
 
 // listOf returns a list of the items.
 func listOf[T comparable](items []T) (l List[T]) {
-	for i := len(items) - 1; i >= 0; i-- {
-		l = List[T]{link[T]{items[i], l}}
+	for _, item := range slices.Backward(items) {
+		l = List[T]{link[T]{item, l}}
 	}
 	return l
 }

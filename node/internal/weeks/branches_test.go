@@ -86,8 +86,8 @@ func (s *snapshot) add(v reflect.Value) {
 		s.undo = append(s.undo, func() { v.Elem().Set(saved) })
 		s.add(saved)
 	case kind == reflect.Struct && isOwnType(v.Type()):
-		for i := range v.NumField() {
-			field := v.Field(i)
+		for _, field := range v.Fields() {
+			field := field
 			s.add(reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()) // an unexported field is read-only
 		}
 	case kind == reflect.Slice && v.Type().Elem().Kind() == reflect.Pointer:

@@ -149,7 +149,7 @@ func TestEndlessReferralsAreBoundedAndStayOutOfTheLocalNetwork(t *testing.T) {
 		c.AddNodes([]netip.AddrPort{netip.MustParseAddrPort("192.168.1.1:53")})
 		c.tamper = func(_, body bencode.Dict, _ *netip.AddrPort) {
 			nodes := ""
-			for _, prefix := range strings.Fields("7f00 c0a8 a9fe e000 c612 c612 c612 c612 c612 c612 c612 c612") {
+			for prefix := range strings.FieldsSeq("7f00 c0a8 a9fe e000 c612 c612 c612 c612 c612 c612 c612 c612") {
 				packed := make([]byte, contactSize)
 				rand.Read(packed)
 				hex.Decode(packed[idSize:], []byte(prefix))

@@ -75,10 +75,10 @@ type Spot struct {
 
 // SpotAt returns the index of the spot at the given position, or -1. Where spots overlap, the later one wins.
 func SpotAt(spots []Spot, at fyne.Position) int {
-	for i := len(spots) - 1; i >= 0; i-- {
-		in := at.Subtract(spots[i].At)
-		withinWidth := in.X >= 0 && in.X < spots[i].Size.Width
-		withinHeight := in.Y >= 0 && in.Y < spots[i].Size.Height
+	for i, spot := range slices.Backward(spots) {
+		in := at.Subtract(spot.At)
+		withinWidth := in.X >= 0 && in.X < spot.Size.Width
+		withinHeight := in.Y >= 0 && in.Y < spot.Size.Height
 		if withinWidth && withinHeight {
 			return i
 		}

@@ -145,12 +145,7 @@ func labelPlaces(ties []edge, at []vertex, sizes []fyne.Size) []fyne.Position {
 }
 
 func touchesAny(r rect, taken []rect) bool {
-	for _, o := range taken {
-		if r.touches(o) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(taken, r.touches)
 }
 
 func along(a, b fyne.Position, part float32) fyne.Position {

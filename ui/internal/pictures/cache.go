@@ -63,8 +63,8 @@ func (a *Cache[K]) Err(key K) error {
 
 // Trim evicts the pictures that are not in view, except for the spare most recently requested ones.
 func (a *Cache[K]) Trim(spare int, inView func(K) bool) {
-	for i := len(a.Slots) - 1; i >= 0; i-- {
-		if inView(a.Slots[i].key) {
+	for i, v := range slices.Backward(a.Slots) {
+		if inView(v.key) {
 			continue
 		}
 		spare--
