@@ -113,7 +113,7 @@ func TestBadRequestErrorDescribesTheInvalidInput(t *testing.T) {
 		kind, body, says string
 	}{
 		{both, urlencoded, `{"text":"broken "q" x"}`, "'q' after object key:value pair, at byte 18"},
-		{both, urlencoded, "{\n \"text\":\"a\nb\"}", "in string literal"},
+		{both, urlencoded, "{\n \"text\":\"a\nb\"}", "in string, at byte 13"},
 		{both, urlencoded, `{text:a shell took the quotes}`, "JSON in the request is invalid"},
 		{both, urlencoded, `'{text:hi}'`, "JSON in the request is invalid"},
 		{both, urlencoded, `{"text":"a"}}`, "after top-level value"},

@@ -50,6 +50,7 @@ var (
 func groupHelp(root *cobra.Command) {
 	standardUsage := root.UsageFunc()
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
+		cmd.Flags().VisitAll(hideSwitchValues)
 		if cmd != root {
 			return standardUsage(cmd)
 		}
@@ -88,5 +89,12 @@ func printFlagGroups(out io.Writer, root *cobra.Command) {
 			}
 		}
 		fmt.Fprintf(out, "\n%s:\n%s", group.title, flags.FlagUsages())
+	}
+}
+
+// hideSwitchValues keeps pflag from printing "[=true|false]" after a switch. It does that for a value with the method IsBoolFlag.
+func hideSwitchValues(flag *pflag.Flag) {
+	if flag.Value.Type() == "bool" {
+		flag.Value = struct{ pflag.Value }{flag.Value}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io"
@@ -55,7 +56,7 @@ func Decode(object []byte) (Line, error) {
 
 type reader struct {
 	text    *lineCounter
-	objects *json.Decoder
+	objects *jsontext.Decoder
 	array   bool
 	read    int // number of objects read
 }
@@ -66,7 +67,7 @@ var wrapped = regexp.MustCompile(`"(messages|chats)"\s*:\s*[\[{]`)
 func newReader(file io.Reader) (*reader, error) {
 	r := &reader{text: &lineCounter{from: charset.NewReader(file)}}
 	buffer := bufio.NewReader(r.text)
-	r.objects = json.NewDecoder(buffer)
+	r.objects = jsontext.NewDecoder(buffer, jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 	begin, err := buffer.Peek(buffer.Size())
 	if errors.Is(err, io.EOF) {
 		err = nil
@@ -85,7 +86,7 @@ func newReader(file io.Reader) (*reader, error) {
 		return nil, errNoHistory
 	}
 	if r.array {
-		if _, err := r.objects.Token(); err != nil {
+		if _, err := r.objects.ReadToken(); err != nil {
 			return nil, r.mistake(err)
 		}
 	}
@@ -110,11 +111,11 @@ func withFormats(err error) error {
 func (r *reader) next() (Line, error) {
 	r.text.limit = r.objects.InputOffset() + maxObject
 	r.line() // discard the offsets of line breaks already passed
-	if !r.objects.More() {
+	if kind := r.objects.PeekKind(); kind == 0 || kind == ']' {
 		return Line{}, r.end()
 	}
-	var object json.RawMessage
-	if err := r.objects.Decode(&object); err != nil {
+	object, err := r.objects.ReadValue()
+	if err != nil {
 		return Line{}, r.mistake(err)
 	}
 	r.read++
@@ -123,8 +124,7 @@ func (r *reader) next() (Line, error) {
 			"contains an incomplete Unicode character", "The text is truncated or damaged. Retype the affected part.")
 	}
 	var compact bytes.Buffer
-	err := json.Compact(&compact, object)
-	if err != nil {
+	if err := json.Compact(&compact, object); err != nil {
 		return Line{}, r.mistake(err)
 	}
 	line, err := Decode(compact.Bytes())
@@ -147,16 +147,17 @@ func (r *reader) next() (Line, error) {
 // end checks that the file is properly terminated, and returns io.EOF if so.
 func (r *reader) end() error {
 	if r.array {
-		if _, err := r.objects.Token(); err != nil {
+		if _, err := r.objects.ReadToken(); err != nil {
 			return r.mistake(err)
 		}
 		r.array = false
-		if r.objects.More() {
+		r.objects.PeekKind() // reads up to the next token
+		if len(bytes.TrimSpace(r.objects.UnreadBuffer())) > 0 {
 			return r.wrong("is followed by unexpected data",
 				"The file contains more data after the end of the JSON array.")
 		}
 	}
-	if _, err := r.objects.Token(); !errors.Is(err, io.EOF) { // More reports neither errors nor a stray bracket
+	if _, err := r.objects.ReadToken(); !errors.Is(err, io.EOF) { // PeekKind reports no errors
 		return r.mistake(err)
 	}
 	return io.EOF
@@ -186,9 +187,9 @@ func (r *reader) mistake(err error) error {
 			r.read, r.line()).
 			WithHint("The file may have been only partly copied. Copy or export it again.")
 	}
-	if bad, ok := errors.AsType[*json.SyntaxError](err); ok {
-		offset := max(bad.Offset, r.objects.InputOffset())
-		err := chat.Errorf(chat.CodeInvalid, "Line %d is not valid JSON: %s.", r.text.at(offset), bad)
+	if bad, ok := errors.AsType[*jsontext.SyntacticError](err); ok {
+		offset := max(bad.ByteOffset, r.objects.InputOffset())
+		err := chat.Errorf(chat.CodeInvalid, "Line %d is not valid JSON: %s.", r.text.at(offset), bad.Err)
 		if r.read == 0 {
 			return withFormats(err)
 		}

@@ -3,6 +3,7 @@ package chatexport
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"io"
 	"strings"
@@ -19,13 +20,13 @@ const maxDepth = 1000
 // jsonReader streams a JSON file of any size. It keeps only one value in memory, of at most maxRowBytes.
 type jsonReader struct {
 	name    string
-	decoder *json.Decoder
+	decoder *jsontext.Decoder
 	text    io.Reader
-	failure error           // sticky error from reading text
-	read    int64           // bytes passed to the decoder
-	limit   int64           // value of read beyond which the current value is too large
-	lines   int             // newlines passed to the decoder
-	raw     json.RawMessage // the value most recently passed to decode
+	failure error          // sticky error from reading text
+	read    int64          // bytes passed to the decoder
+	limit   int64          // value of read beyond which the current value is too large
+	lines   int            // newlines passed to the decoder
+	raw     jsontext.Value // the value most recently passed to decode
 }
 
 var errValueTooLarge = errors.New("chatexport: a value is too large")
@@ -39,13 +40,13 @@ func (s *source) readJSON(name string, read func(*jsonReader) error) error {
 	defer f.Close()
 	text := transform.NewReader(charset.NewReader(f), hexEscapes{})
 	j := &jsonReader{name: name, text: text}
-	j.decoder = json.NewDecoder(j)
-	j.decoder.UseNumber()
+	j.decoder = jsontext.NewDecoder(j, jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 	if err := read(j); err != nil {
 		return err
 	}
-	if j.peek() != 0 {
-		return j.notJSON(j.line())
+	j.peek() // reads up to the next token
+	if len(bytes.TrimSpace(j.decoder.UnreadBuffer())) > 0 {
+		return j.notJSON(j.nextLine())
 	}
 	if !errors.Is(j.failure, io.EOF) {
 		return j.explain(j.failure)
@@ -53,8 +54,7 @@ func (s *source) readJSON(name string, read func(*jsonReader) error) error {
 	return nil
 }
 
-// Read implements io.Reader for the decoder. It avoids short reads, because the decoder rescans white space
-// after each read.
+// Read implements io.Reader for the decoder. It counts the lines, and limits the size of a value.
 func (j *jsonReader) Read(b []byte) (n int, err error) {
 	if j.read > j.limit && j.failure == nil {
 		j.failure = errValueTooLarge
@@ -76,31 +76,16 @@ func (j *jsonReader) Read(b []byte) (n int, err error) {
 // resetLimit allows the decoder to read maxRowBytes beyond its current position.
 func (j *jsonReader) resetLimit() { j.limit = j.decoder.InputOffset() + maxRowBytes }
 
-// buffered returns the bytes that the decoder has read but not yet consumed.
-func (j *jsonReader) buffered() []byte {
-	rest, _ := io.ReadAll(j.decoder.Buffered()) // reading from memory cannot fail
-	return rest
-}
-
-// more reports whether the array or the object has another item.
-func (j *jsonReader) more() bool {
+// peek returns the kind of the next token without consuming it. It returns 0 at the end of the file, and after an error.
+func (j *jsonReader) peek() jsontext.Kind {
 	j.resetLimit()
-	return j.decoder.More()
+	return j.decoder.PeekKind()
 }
 
-// peek returns the next non-space byte without consuming it. It returns 0 at the end of the file.
-func (j *jsonReader) peek() byte {
-	j.more() // makes the decoder buffer that byte
-	rest := bytes.TrimSpace(j.buffered())
-	if len(rest) == 0 {
-		return 0
-	}
-	return rest[0]
-}
-
-func (j *jsonReader) token() (json.Token, error) {
+// token consumes the next token, which is valid until the next call.
+func (j *jsonReader) token() (jsontext.Token, error) {
 	j.resetLimit()
-	t, err := j.decoder.Token()
+	t, err := j.decoder.ReadToken()
 	return t, j.explain(err)
 }
 
@@ -112,8 +97,7 @@ func (j *jsonReader) object(each func(key string) error) error {
 		if err != nil {
 			return err
 		}
-		key, _ := t.(string)
-		return each(key)
+		return each(t.String())
 	})
 }
 
@@ -121,51 +105,35 @@ func (j *jsonReader) object(each func(key string) error) error {
 func (j *jsonReader) array(each func() error) error { return j.items('[', each) }
 
 // items calls each for every item of the next value, which is skipped unless it begins with opening.
-func (j *jsonReader) items(opening json.Delim, each func() error) error {
-	t, err := j.token()
-	if err != nil {
+func (j *jsonReader) items(opening jsontext.Kind, each func() error) error {
+	if j.peek() != opening {
+		return j.skip()
+	}
+	if _, err := j.token(); err != nil {
 		return err
 	}
-	if t != opening {
-		return j.skipAfter(t)
-	}
-	for j.more() {
+	for kind := j.peek(); kind != '}' && kind != ']' && kind != 0; kind = j.peek() {
 		if err := each(); err != nil {
 			return err
 		}
 	}
-	_, err = j.token()
+	_, err := j.token()
 	return err
 }
 
 // skip discards the next value, whatever its size.
 func (j *jsonReader) skip() error {
-	t, err := j.token()
-	if err != nil {
-		return err
-	}
-	return j.skipAfter(t)
-}
-
-// skipAfter discards the rest of the value that begins with t.
-func (j *jsonReader) skipAfter(t json.Token) (err error) {
-	depth := 0
+	outside := j.decoder.StackDepth()
 	for {
-		switch t {
-		case json.Delim('{'), json.Delim('['):
-			depth++
-		case json.Delim('}'), json.Delim(']'):
-			depth--
+		if _, err := j.token(); err != nil {
+			return err
 		}
-		if depth == 0 {
+		depth := j.decoder.StackDepth() - outside
+		if depth <= 0 {
 			return nil
 		}
 		if depth > maxDepth {
 			return errUnknown
-		}
-		t, err = j.token()
-		if err != nil {
-			return err
 		}
 	}
 }
@@ -173,9 +141,11 @@ func (j *jsonReader) skipAfter(t json.Token) (err error) {
 // decode decodes the next value into v, or only validates it if v is nil.
 func (j *jsonReader) decode(v any) error {
 	j.resetLimit()
-	if err := j.decoder.Decode(&j.raw); err != nil {
+	value, err := j.decoder.ReadValue()
+	if err != nil {
 		return j.explain(err)
 	}
+	j.raw = append(j.raw[:0], value...)
 	if charset.CheckJSON(j.raw) != nil {
 		return chat.Errorf(chat.CodeInvalid,
 			"%s contains an incomplete Unicode character (a lone surrogate) in the message that "+
@@ -189,7 +159,12 @@ func (j *jsonReader) decode(v any) error {
 }
 
 // line returns the line number of the decoder's current position.
-func (j *jsonReader) line() int { return j.lineOf(j.buffered()) }
+func (j *jsonReader) line() int { return j.lineOf(j.decoder.UnreadBuffer()) }
+
+// nextLine returns the number of the line in which the next value begins.
+func (j *jsonReader) nextLine() int {
+	return j.lineOf(bytes.TrimLeft(j.decoder.UnreadBuffer(), " \t\r\n,:"))
+}
 
 // lineOf returns the number of the line in which rest begins. rest must be a suffix of the bytes read so far.
 func (j *jsonReader) lineOf(rest []byte) int { return j.lines - bytes.Count(rest, []byte("\n")) + 1 }
@@ -197,28 +172,20 @@ func (j *jsonReader) lineOf(rest []byte) int { return j.lines - bytes.Count(rest
 // explain converts a decoder error to a user-facing error.
 func (j *jsonReader) explain(err error) error {
 	if errors.Is(err, errValueTooLarge) {
-		value := bytes.TrimLeft(j.buffered(), " \t\n")
-		return rowTooLarge(j.name, j.lineOf(value))
+		return rowTooLarge(j.name, j.nextLine())
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return unreadable(j.name, err)
+		return unreadable(j.name, io.ErrUnexpectedEOF)
 	}
-	if _, ok := errors.AsType[*json.SyntaxError](err); ok {
-		return j.notJSON(j.lineOfSyntaxError())
+	if told, ok := errors.AsType[*chat.Error](err); ok { // the decoder wraps the errors of its reader
+		return told
+	}
+	if mistake, ok := errors.AsType[*jsontext.SyntacticError](err); ok {
+		rest := j.decoder.UnreadBuffer()
+		invalidBytes := min(max(j.read-mistake.ByteOffset, 0), int64(len(rest)))
+		return j.notJSON(j.lineOf(rest[int64(len(rest))-invalidBytes:]))
 	}
 	return err
-}
-
-// lineOfSyntaxError locates a syntax error at the current position or inside the next value. The Offset of the
-// decoder's error omits bytes read through Token, so the buffer is decoded again.
-func (j *jsonReader) lineOfSyntaxError() int {
-	rest := j.buffered()
-	err := json.NewDecoder(bytes.NewReader(rest)).Decode(new(json.RawMessage))
-	if syntaxErr, ok := errors.AsType[*json.SyntaxError](err); ok {
-		validBytes := min(max(int(syntaxErr.Offset)-1, 0), len(rest))
-		rest = rest[validBytes:]
-	}
-	return j.lineOf(rest)
 }
 
 func (j *jsonReader) notJSON(line int) error {

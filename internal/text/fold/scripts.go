@@ -93,8 +93,12 @@ var (
 	// loneJamo has the standalone Korean letters, in full and half width.
 	loneJamo = &unicode.RangeTable{R16: []unicode.Range16{{0x3131, 0x318e, 1}, {0xffa0, 0xffdc, 1}}}
 
-	// syllableEnds has the Korean vowels and final consonants, which combine with the letter before them.
-	syllableEnds = &unicode.RangeTable{R16: []unicode.Range16{{0x1161, 0x11ff, 1}}}
+	// syllableEnds has the letters that combine with the one before them: Korean vowels and final consonants, and two vowel
+	// signs of Kirat Rai.
+	syllableEnds = &unicode.RangeTable{
+		R16: []unicode.Range16{{0x1161, 0x11ff, 1}},
+		R32: []unicode.Range32{{0x16d67, 0x16d68, 1}},
+	}
 )
 
 // unspacedScripts lists the scripts that do not separate all words with spaces. Korean is included because it joins
