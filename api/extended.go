@@ -49,3 +49,29 @@ func (s extendedService) SyncWorkspace(
 	merged, err := s.node.SyncWorkspace(ctx, schema.ChatWorkspace(req.Msg.GetBase()), schema.ChatWorkspace(req.Msg.GetEdited()))
 	return connect.NewResponse(&pb.SyncWorkspaceResponse{Workspace: schema.Workspace(merged)}), err
 }
+
+func (s extendedService) LinkCandidates(
+	ctx context.Context,
+	req *connect.Request[pb.LinkCandidatesRequest],
+) (*connect.Response[pb.LinkCandidatesResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrTooOld
+	}
+	candidates, err := s.node.LinkCandidates(ctx, req.Msg.GetIsNew())
+	reply := &pb.LinkCandidatesResponse{}
+	for _, c := range candidates {
+		reply.Candidates = append(reply.Candidates, schema.LinkCandidate(c))
+	}
+	return connect.NewResponse(reply), err
+}
+
+func (s extendedService) ConfirmLink(
+	ctx context.Context,
+	req *connect.Request[pb.ConfirmLinkRequest],
+) (*connect.Response[pb.ConfirmLinkResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrTooOld
+	}
+	err := s.node.ConfirmLink(ctx, schema.ChatLinkCandidate(req.Msg.GetCandidate()))
+	return connect.NewResponse(&pb.ConfirmLinkResponse{}), err
+}

@@ -18,6 +18,17 @@ type Device struct {
 	Self   bool
 	Online bool
 	Linked time.Time // zero for a device that was never linked
+	// Groups says how many of the user's groups the device has fetched, as far as this node knows.
+	Groups Progress
+}
+
+// LinkCandidate is a computer on the local network with which this one can be linked. The link is safe only if the user's
+// other computer shows the same Number.
+type LinkCandidate struct {
+	PeerID string
+	Name   string // the node id of a new computer, or the person's name on the other one; it is not verified
+	Number string // six digits, with a space in the middle
+	IsNew  bool   // the candidate is the new computer
 }
 
 // IsLastAdmin reports whether other people are among members, and none of them is an administrator while this node is.

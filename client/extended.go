@@ -32,3 +32,20 @@ func (c *Client) SyncWorkspace(ctx context.Context, base, edited chat.Workspace)
 	reply, err := call(ctx, c.extended.SyncWorkspace, request)
 	return schema.ChatWorkspace(reply.GetWorkspace()), orTooOld(err, schema.ErrTooOld)
 }
+
+// LinkCandidates lists the computers on the local network with which the node can be linked. isNew says that the node is on the
+// new computer. The other one must have an unused LinkCode.
+func (c *Client) LinkCandidates(ctx context.Context, isNew bool) (list []chat.LinkCandidate, err error) {
+	reply, err := call(ctx, c.extended.LinkCandidates, &pb.LinkCandidatesRequest{IsNew: isNew})
+	for _, candidate := range reply.GetCandidates() {
+		list = append(list, schema.ChatLinkCandidate(candidate))
+	}
+	return list, orTooOld(err, schema.ErrTooOld)
+}
+
+// ConfirmLink states that the user's other computer shows the number of a candidate. On the new computer, it waits until the
+// other one has confirmed too, and then acts like LinkDevice.
+func (c *Client) ConfirmLink(ctx context.Context, candidate chat.LinkCandidate) error {
+	_, err := call(ctx, c.extended.ConfirmLink, &pb.ConfirmLinkRequest{Candidate: schema.LinkCandidate(candidate)})
+	return orTooOld(err, schema.ErrTooOld)
+}

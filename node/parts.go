@@ -171,6 +171,28 @@ func (n *Node) LinkDevice(ctx context.Context, text string) error {
 	return err
 }
 
+// LinkCandidates lists the computers on the local network with which this one can be linked. isNew says that this is the new
+// computer. The other one must have an unused LinkCode.
+func (n *Node) LinkCandidates(ctx context.Context, isNew bool) ([]chat.LinkCandidate, error) {
+	if isNew {
+		return n.devices.FindIssuers(ctx), nil
+	}
+	return n.devices.LinkRequests(), nil
+}
+
+// ConfirmLink states that the user's other computer shows the number of a candidate. On the new computer, it waits until the
+// other one has confirmed too, and then acts like LinkDevice.
+func (n *Node) ConfirmLink(ctx context.Context, candidate chat.LinkCandidate) error {
+	if candidate.IsNew {
+		return n.devices.ConfirmLinkRequest(candidate)
+	}
+	code, err := n.devices.AwaitCode(ctx, candidate)
+	if err != nil {
+		return err
+	}
+	return n.LinkDevice(ctx, code)
+}
+
 // SyncWorkspace records how a window has changed its drafts and folders from base to edited, and returns them merged with those
 // of the user's linked devices. base is the last result that the window has taken over. Without linked devices it returns edited.
 func (n *Node) SyncWorkspace(ctx context.Context, base, edited chat.Workspace) (chat.Workspace, error) {

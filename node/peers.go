@@ -375,6 +375,8 @@ func (n *Node) serveCall(ctx context.Context, d ordering.DeviceKey, req wire.Mai
 		return n.recognizer().ServeInvite(ctx, d, req)
 	case devices.DeliveryCall:
 		return n.devices.ServeDelivery(ctx, d, req)
+	case devices.NearbyLinkCall:
+		return n.devices.ServeNearbyLink(d, req)
 	case devices.DraftsCall:
 		return n.devices.ServeDrafts(ctx, d, req)
 	case filecache.ArrivedCall:

@@ -152,6 +152,9 @@ func (p *peers) neighbours() []ordering.DeviceKey {
 	return slices.Collect(maps.Keys(near))
 }
 
+// Neighbours lists the nodes on the local network.
+func (c *client) Neighbours() []ordering.DeviceKey { return c.peers.neighbours() }
+
 // Nearby asks the neighbours which rooms they offer, and returns the answers that come
 // before ctx ends.
 func (c *client) Nearby(ctx context.Context) map[ordering.DeviceKey]wire.NearbyReply {

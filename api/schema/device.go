@@ -14,6 +14,7 @@ func Devices(list []chat.Device) []*pb.Device {
 			Self:         d.Self,
 			Online:       d.Online,
 			LinkedUnixMs: UnixMS(d.Linked),
+			Groups:       &pb.Progress{Have: d.Groups.Have, Want: d.Groups.Want},
 		}
 	})
 }
@@ -27,6 +28,7 @@ func ChatDevices(list []*pb.Device) []chat.Device {
 			Self:   d.GetSelf(),
 			Online: d.GetOnline(),
 			Linked: ChatTime(d.GetLinkedUnixMs()),
+			Groups: chat.Progress{Have: d.GetGroups().GetHave(), Want: d.GetGroups().GetWant()},
 		}
 	})
 }

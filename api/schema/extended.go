@@ -34,3 +34,13 @@ func ChatWorkspace(w *pb.Workspace) chat.Workspace {
 	}
 	return out
 }
+
+// LinkCandidate converts c to its message.
+func LinkCandidate(c chat.LinkCandidate) *pb.LinkCandidate {
+	return &pb.LinkCandidate{PeerId: c.PeerID, Name: c.Name, Number: c.Number, IsNew: c.IsNew}
+}
+
+// ChatLinkCandidate is the inverse of [LinkCandidate].
+func ChatLinkCandidate(c *pb.LinkCandidate) chat.LinkCandidate {
+	return chat.LinkCandidate{PeerID: c.GetPeerId(), Name: c.GetName(), Number: c.GetNumber(), IsNew: c.GetIsNew()}
+}

@@ -20,6 +20,12 @@ type Extended interface {
 	// SyncWorkspace records how a window has changed its drafts and folders from base to edited, and returns them merged with
 	// those of the person's linked devices. base is the last result that the window has taken over.
 	SyncWorkspace(ctx context.Context, base, edited chat.Workspace) (chat.Workspace, error)
+	// LinkCandidates lists the computers on the local network with which this one can be linked. isNew says that this is the
+	// new computer.
+	LinkCandidates(ctx context.Context, isNew bool) ([]chat.LinkCandidate, error)
+	// ConfirmLink states that the user's other computer shows the number of a candidate. On the new computer, it returns once
+	// that is linked.
+	ConfirmLink(ctx context.Context, candidate chat.LinkCandidate) error
 }
 
 // Set holds a node as each of the optional interfaces. A field is nil if the node does not implement that interface.

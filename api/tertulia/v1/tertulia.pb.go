@@ -9935,7 +9935,9 @@ type Device struct {
 	Self   bool   `protobuf:"varint,3,opt,name=self,proto3" json:"self,omitempty"`
 	Online bool   `protobuf:"varint,4,opt,name=online,proto3" json:"online,omitempty"`
 	// 0 for a device that was never linked.
-	LinkedUnixMs  int64 `protobuf:"varint,5,opt,name=linked_unix_ms,json=linkedUnixMs,proto3" json:"linked_unix_ms,omitempty"`
+	LinkedUnixMs int64 `protobuf:"varint,5,opt,name=linked_unix_ms,json=linkedUnixMs,proto3" json:"linked_unix_ms,omitempty"`
+	// How many of the user's groups the device has fetched, as far as this node knows.
+	Groups        *Progress `protobuf:"bytes,6,opt,name=groups,proto3" json:"groups,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10005,6 +10007,254 @@ func (x *Device) GetLinkedUnixMs() int64 {
 	return 0
 }
 
+func (x *Device) GetGroups() *Progress {
+	if x != nil {
+		return x.Groups
+	}
+	return nil
+}
+
+// LinkCandidate is a computer on the local network with which this one can be linked.
+type LinkCandidate struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	PeerId string                 `protobuf:"bytes,1,opt,name=peer_id,json=peerId,proto3" json:"peer_id,omitempty"`
+	// The node id of a new computer, or the person's name on the other one. It is not verified.
+	Name string `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	// Six digits, with a space in the middle. The link is safe only if the user's other computer shows the same.
+	Number string `protobuf:"bytes,3,opt,name=number,proto3" json:"number,omitempty"`
+	// The candidate is the new computer.
+	IsNew         bool `protobuf:"varint,4,opt,name=is_new,json=isNew,proto3" json:"is_new,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LinkCandidate) Reset() {
+	*x = LinkCandidate{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LinkCandidate) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LinkCandidate) ProtoMessage() {}
+
+func (x *LinkCandidate) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LinkCandidate.ProtoReflect.Descriptor instead.
+func (*LinkCandidate) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
+}
+
+func (x *LinkCandidate) GetPeerId() string {
+	if x != nil {
+		return x.PeerId
+	}
+	return ""
+}
+
+func (x *LinkCandidate) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *LinkCandidate) GetNumber() string {
+	if x != nil {
+		return x.Number
+	}
+	return ""
+}
+
+func (x *LinkCandidate) GetIsNew() bool {
+	if x != nil {
+		return x.IsNew
+	}
+	return false
+}
+
+type LinkCandidatesRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// This node is the new computer.
+	IsNew         bool `protobuf:"varint,1,opt,name=is_new,json=isNew,proto3" json:"is_new,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LinkCandidatesRequest) Reset() {
+	*x = LinkCandidatesRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LinkCandidatesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LinkCandidatesRequest) ProtoMessage() {}
+
+func (x *LinkCandidatesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LinkCandidatesRequest.ProtoReflect.Descriptor instead.
+func (*LinkCandidatesRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
+}
+
+func (x *LinkCandidatesRequest) GetIsNew() bool {
+	if x != nil {
+		return x.IsNew
+	}
+	return false
+}
+
+type LinkCandidatesResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Candidates    []*LinkCandidate       `protobuf:"bytes,1,rep,name=candidates,proto3" json:"candidates,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LinkCandidatesResponse) Reset() {
+	*x = LinkCandidatesResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LinkCandidatesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LinkCandidatesResponse) ProtoMessage() {}
+
+func (x *LinkCandidatesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LinkCandidatesResponse.ProtoReflect.Descriptor instead.
+func (*LinkCandidatesResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{155}
+}
+
+func (x *LinkCandidatesResponse) GetCandidates() []*LinkCandidate {
+	if x != nil {
+		return x.Candidates
+	}
+	return nil
+}
+
+type ConfirmLinkRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Candidate     *LinkCandidate         `protobuf:"bytes,1,opt,name=candidate,proto3" json:"candidate,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConfirmLinkRequest) Reset() {
+	*x = ConfirmLinkRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConfirmLinkRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConfirmLinkRequest) ProtoMessage() {}
+
+func (x *ConfirmLinkRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConfirmLinkRequest.ProtoReflect.Descriptor instead.
+func (*ConfirmLinkRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{156}
+}
+
+func (x *ConfirmLinkRequest) GetCandidate() *LinkCandidate {
+	if x != nil {
+		return x.Candidate
+	}
+	return nil
+}
+
+type ConfirmLinkResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConfirmLinkResponse) Reset() {
+	*x = ConfirmLinkResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConfirmLinkResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConfirmLinkResponse) ProtoMessage() {}
+
+func (x *ConfirmLinkResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConfirmLinkResponse.ProtoReflect.Descriptor instead.
+func (*ConfirmLinkResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
+}
+
 type DevicesRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -10013,7 +10263,7 @@ type DevicesRequest struct {
 
 func (x *DevicesRequest) Reset() {
 	*x = DevicesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10025,7 +10275,7 @@ func (x *DevicesRequest) String() string {
 func (*DevicesRequest) ProtoMessage() {}
 
 func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10038,7 +10288,7 @@ func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesRequest.ProtoReflect.Descriptor instead.
 func (*DevicesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
 }
 
 type DevicesResponse struct {
@@ -10050,7 +10300,7 @@ type DevicesResponse struct {
 
 func (x *DevicesResponse) Reset() {
 	*x = DevicesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10062,7 +10312,7 @@ func (x *DevicesResponse) String() string {
 func (*DevicesResponse) ProtoMessage() {}
 
 func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10075,7 +10325,7 @@ func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesResponse.ProtoReflect.Descriptor instead.
 func (*DevicesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *DevicesResponse) GetDevices() []*Device {
@@ -10095,7 +10345,7 @@ type LinkCodeRequest struct {
 
 func (x *LinkCodeRequest) Reset() {
 	*x = LinkCodeRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10107,7 +10357,7 @@ func (x *LinkCodeRequest) String() string {
 func (*LinkCodeRequest) ProtoMessage() {}
 
 func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10120,7 +10370,7 @@ func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeRequest.ProtoReflect.Descriptor instead.
 func (*LinkCodeRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{155}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *LinkCodeRequest) GetUsername() string {
@@ -10139,7 +10389,7 @@ type LinkCodeResponse struct {
 
 func (x *LinkCodeResponse) Reset() {
 	*x = LinkCodeResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10151,7 +10401,7 @@ func (x *LinkCodeResponse) String() string {
 func (*LinkCodeResponse) ProtoMessage() {}
 
 func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10164,7 +10414,7 @@ func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeResponse.ProtoReflect.Descriptor instead.
 func (*LinkCodeResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{156}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *LinkCodeResponse) GetCode() string {
@@ -10183,7 +10433,7 @@ type LinkDeviceRequest struct {
 
 func (x *LinkDeviceRequest) Reset() {
 	*x = LinkDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10195,7 +10445,7 @@ func (x *LinkDeviceRequest) String() string {
 func (*LinkDeviceRequest) ProtoMessage() {}
 
 func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10208,7 +10458,7 @@ func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceRequest.ProtoReflect.Descriptor instead.
 func (*LinkDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *LinkDeviceRequest) GetCode() string {
@@ -10226,7 +10476,7 @@ type LinkDeviceResponse struct {
 
 func (x *LinkDeviceResponse) Reset() {
 	*x = LinkDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10238,7 +10488,7 @@ func (x *LinkDeviceResponse) String() string {
 func (*LinkDeviceResponse) ProtoMessage() {}
 
 func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10251,7 +10501,7 @@ func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceResponse.ProtoReflect.Descriptor instead.
 func (*LinkDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{163}
 }
 
 type RemoveDeviceRequest struct {
@@ -10264,7 +10514,7 @@ type RemoveDeviceRequest struct {
 
 func (x *RemoveDeviceRequest) Reset() {
 	*x = RemoveDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10276,7 +10526,7 @@ func (x *RemoveDeviceRequest) String() string {
 func (*RemoveDeviceRequest) ProtoMessage() {}
 
 func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10289,7 +10539,7 @@ func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceRequest.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{164}
 }
 
 func (x *RemoveDeviceRequest) GetDevice() string {
@@ -10307,7 +10557,7 @@ type RemoveDeviceResponse struct {
 
 func (x *RemoveDeviceResponse) Reset() {
 	*x = RemoveDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10319,7 +10569,7 @@ func (x *RemoveDeviceResponse) String() string {
 func (*RemoveDeviceResponse) ProtoMessage() {}
 
 func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10332,7 +10582,7 @@ func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceResponse.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{165}
 }
 
 type OpenGrant struct {
@@ -10357,7 +10607,7 @@ type OpenGrant struct {
 
 func (x *OpenGrant) Reset() {
 	*x = OpenGrant{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10369,7 +10619,7 @@ func (x *OpenGrant) String() string {
 func (*OpenGrant) ProtoMessage() {}
 
 func (x *OpenGrant) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10382,7 +10632,7 @@ func (x *OpenGrant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGrant.ProtoReflect.Descriptor instead.
 func (*OpenGrant) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{161}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *OpenGrant) GetId() string {
@@ -10449,7 +10699,7 @@ type GrantRequest struct {
 
 func (x *GrantRequest) Reset() {
 	*x = GrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10461,7 +10711,7 @@ func (x *GrantRequest) String() string {
 func (*GrantRequest) ProtoMessage() {}
 
 func (x *GrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10474,7 +10724,7 @@ func (x *GrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantRequest.ProtoReflect.Descriptor instead.
 func (*GrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{162}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{167}
 }
 
 func (x *GrantRequest) GetKind() string {
@@ -10523,7 +10773,7 @@ type GrantResponse struct {
 
 func (x *GrantResponse) Reset() {
 	*x = GrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10535,7 +10785,7 @@ func (x *GrantResponse) String() string {
 func (*GrantResponse) ProtoMessage() {}
 
 func (x *GrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10548,7 +10798,7 @@ func (x *GrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantResponse.ProtoReflect.Descriptor instead.
 func (*GrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{163}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{168}
 }
 
 func (x *GrantResponse) GetGrant() *OpenGrant {
@@ -10574,7 +10824,7 @@ type ListGrantsRequest struct {
 
 func (x *ListGrantsRequest) Reset() {
 	*x = ListGrantsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10586,7 +10836,7 @@ func (x *ListGrantsRequest) String() string {
 func (*ListGrantsRequest) ProtoMessage() {}
 
 func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10599,7 +10849,7 @@ func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsRequest.ProtoReflect.Descriptor instead.
 func (*ListGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{164}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{169}
 }
 
 func (x *ListGrantsRequest) GetKind() string {
@@ -10619,7 +10869,7 @@ type ListGrantsResponse struct {
 
 func (x *ListGrantsResponse) Reset() {
 	*x = ListGrantsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10631,7 +10881,7 @@ func (x *ListGrantsResponse) String() string {
 func (*ListGrantsResponse) ProtoMessage() {}
 
 func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10644,7 +10894,7 @@ func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsResponse.ProtoReflect.Descriptor instead.
 func (*ListGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{165}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{170}
 }
 
 func (x *ListGrantsResponse) GetGrants() []*OpenGrant {
@@ -10663,7 +10913,7 @@ type RevokeGrantRequest struct {
 
 func (x *RevokeGrantRequest) Reset() {
 	*x = RevokeGrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10675,7 +10925,7 @@ func (x *RevokeGrantRequest) String() string {
 func (*RevokeGrantRequest) ProtoMessage() {}
 
 func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10688,7 +10938,7 @@ func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{166}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{171}
 }
 
 func (x *RevokeGrantRequest) GetId() string {
@@ -10706,7 +10956,7 @@ type RevokeGrantResponse struct {
 
 func (x *RevokeGrantResponse) Reset() {
 	*x = RevokeGrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10718,7 +10968,7 @@ func (x *RevokeGrantResponse) String() string {
 func (*RevokeGrantResponse) ProtoMessage() {}
 
 func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10731,7 +10981,7 @@ func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{167}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{172}
 }
 
 type StatusRequest struct {
@@ -10742,7 +10992,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10754,7 +11004,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10767,7 +11017,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{168}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{173}
 }
 
 type StatusResponse struct {
@@ -10802,7 +11052,7 @@ type StatusResponse struct {
 
 func (x *StatusResponse) Reset() {
 	*x = StatusResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10814,7 +11064,7 @@ func (x *StatusResponse) String() string {
 func (*StatusResponse) ProtoMessage() {}
 
 func (x *StatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10827,7 +11077,7 @@ func (x *StatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusResponse.ProtoReflect.Descriptor instead.
 func (*StatusResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{169}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{174}
 }
 
 func (x *StatusResponse) GetNodeId() string {
@@ -11007,7 +11257,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11019,7 +11269,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11032,7 +11282,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{170}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
 }
 
 func (x *Warning) GetKind() string {
@@ -11225,7 +11475,7 @@ type ViewRequest struct {
 
 func (x *ViewRequest) Reset() {
 	*x = ViewRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11237,7 +11487,7 @@ func (x *ViewRequest) String() string {
 func (*ViewRequest) ProtoMessage() {}
 
 func (x *ViewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11250,7 +11500,7 @@ func (x *ViewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewRequest.ProtoReflect.Descriptor instead.
 func (*ViewRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{171}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
 }
 
 type ViewResponse struct {
@@ -11282,7 +11532,7 @@ type ViewResponse struct {
 
 func (x *ViewResponse) Reset() {
 	*x = ViewResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11294,7 +11544,7 @@ func (x *ViewResponse) String() string {
 func (*ViewResponse) ProtoMessage() {}
 
 func (x *ViewResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11307,7 +11557,7 @@ func (x *ViewResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewResponse.ProtoReflect.Descriptor instead.
 func (*ViewResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{172}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
 }
 
 func (x *ViewResponse) GetNodeId() string {
@@ -11409,7 +11659,7 @@ type ChangesRequest struct {
 
 func (x *ChangesRequest) Reset() {
 	*x = ChangesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11421,7 +11671,7 @@ func (x *ChangesRequest) String() string {
 func (*ChangesRequest) ProtoMessage() {}
 
 func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11434,7 +11684,7 @@ func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesRequest.ProtoReflect.Descriptor instead.
 func (*ChangesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{173}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
 }
 
 type ChangesResponse struct {
@@ -11452,7 +11702,7 @@ type ChangesResponse struct {
 
 func (x *ChangesResponse) Reset() {
 	*x = ChangesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11464,7 +11714,7 @@ func (x *ChangesResponse) String() string {
 func (*ChangesResponse) ProtoMessage() {}
 
 func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11477,7 +11727,7 @@ func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesResponse.ProtoReflect.Descriptor instead.
 func (*ChangesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{174}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
 }
 
 func (x *ChangesResponse) GetAll() bool {
@@ -11518,7 +11768,7 @@ type PageRequest struct {
 
 func (x *PageRequest) Reset() {
 	*x = PageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11530,7 +11780,7 @@ func (x *PageRequest) String() string {
 func (*PageRequest) ProtoMessage() {}
 
 func (x *PageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11543,7 +11793,7 @@ func (x *PageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageRequest.ProtoReflect.Descriptor instead.
 func (*PageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
 }
 
 func (x *PageRequest) GetRoom() string {
@@ -11600,7 +11850,7 @@ type PageResponse struct {
 
 func (x *PageResponse) Reset() {
 	*x = PageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11612,7 +11862,7 @@ func (x *PageResponse) String() string {
 func (*PageResponse) ProtoMessage() {}
 
 func (x *PageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11625,7 +11875,7 @@ func (x *PageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageResponse.ProtoReflect.Descriptor instead.
 func (*PageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
 }
 
 func (x *PageResponse) GetMessages() []*Message {
@@ -11667,7 +11917,7 @@ type SinceRequest struct {
 
 func (x *SinceRequest) Reset() {
 	*x = SinceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11679,7 +11929,7 @@ func (x *SinceRequest) String() string {
 func (*SinceRequest) ProtoMessage() {}
 
 func (x *SinceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11692,7 +11942,7 @@ func (x *SinceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceRequest.ProtoReflect.Descriptor instead.
 func (*SinceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
 }
 
 func (x *SinceRequest) GetRoom() string {
@@ -11725,7 +11975,7 @@ type SinceResponse struct {
 
 func (x *SinceResponse) Reset() {
 	*x = SinceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11737,7 +11987,7 @@ func (x *SinceResponse) String() string {
 func (*SinceResponse) ProtoMessage() {}
 
 func (x *SinceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11750,7 +12000,7 @@ func (x *SinceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceResponse.ProtoReflect.Descriptor instead.
 func (*SinceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
 }
 
 func (x *SinceResponse) GetMessages() []*Message {
@@ -11772,7 +12022,7 @@ type FinalsRequest struct {
 
 func (x *FinalsRequest) Reset() {
 	*x = FinalsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11784,7 +12034,7 @@ func (x *FinalsRequest) String() string {
 func (*FinalsRequest) ProtoMessage() {}
 
 func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11797,7 +12047,7 @@ func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsRequest.ProtoReflect.Descriptor instead.
 func (*FinalsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
 }
 
 func (x *FinalsRequest) GetRoom() string {
@@ -11830,7 +12080,7 @@ type FinalsResponse struct {
 
 func (x *FinalsResponse) Reset() {
 	*x = FinalsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11842,7 +12092,7 @@ func (x *FinalsResponse) String() string {
 func (*FinalsResponse) ProtoMessage() {}
 
 func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11855,7 +12105,7 @@ func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsResponse.ProtoReflect.Descriptor instead.
 func (*FinalsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
 }
 
 func (x *FinalsResponse) GetMessages() []*Message {
@@ -11874,7 +12124,7 @@ type SetUsernameRequest struct {
 
 func (x *SetUsernameRequest) Reset() {
 	*x = SetUsernameRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11886,7 +12136,7 @@ func (x *SetUsernameRequest) String() string {
 func (*SetUsernameRequest) ProtoMessage() {}
 
 func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11899,7 +12149,7 @@ func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameRequest.ProtoReflect.Descriptor instead.
 func (*SetUsernameRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
 }
 
 func (x *SetUsernameRequest) GetUsername() string {
@@ -11917,7 +12167,7 @@ type SetUsernameResponse struct {
 
 func (x *SetUsernameResponse) Reset() {
 	*x = SetUsernameResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11929,7 +12179,7 @@ func (x *SetUsernameResponse) String() string {
 func (*SetUsernameResponse) ProtoMessage() {}
 
 func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11942,7 +12192,7 @@ func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameResponse.ProtoReflect.Descriptor instead.
 func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
 }
 
 type SetPortraitRequest struct {
@@ -11956,7 +12206,7 @@ type SetPortraitRequest struct {
 
 func (x *SetPortraitRequest) Reset() {
 	*x = SetPortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11968,7 +12218,7 @@ func (x *SetPortraitRequest) String() string {
 func (*SetPortraitRequest) ProtoMessage() {}
 
 func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11981,7 +12231,7 @@ func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitRequest.ProtoReflect.Descriptor instead.
 func (*SetPortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
 }
 
 func (x *SetPortraitRequest) GetUsername() string {
@@ -12006,7 +12256,7 @@ type SetPortraitResponse struct {
 
 func (x *SetPortraitResponse) Reset() {
 	*x = SetPortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12018,7 +12268,7 @@ func (x *SetPortraitResponse) String() string {
 func (*SetPortraitResponse) ProtoMessage() {}
 
 func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12031,7 +12281,7 @@ func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitResponse.ProtoReflect.Descriptor instead.
 func (*SetPortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
 }
 
 type PortraitRequest struct {
@@ -12044,7 +12294,7 @@ type PortraitRequest struct {
 
 func (x *PortraitRequest) Reset() {
 	*x = PortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12056,7 +12306,7 @@ func (x *PortraitRequest) String() string {
 func (*PortraitRequest) ProtoMessage() {}
 
 func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12069,7 +12319,7 @@ func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitRequest.ProtoReflect.Descriptor instead.
 func (*PortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
 }
 
 func (x *PortraitRequest) GetPerson() string {
@@ -12088,7 +12338,7 @@ type PortraitResponse struct {
 
 func (x *PortraitResponse) Reset() {
 	*x = PortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12100,7 +12350,7 @@ func (x *PortraitResponse) String() string {
 func (*PortraitResponse) ProtoMessage() {}
 
 func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12113,7 +12363,7 @@ func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitResponse.ProtoReflect.Descriptor instead.
 func (*PortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
 }
 
 func (x *PortraitResponse) GetJpeg() []byte {
@@ -12138,7 +12388,7 @@ type PortraitInfo struct {
 
 func (x *PortraitInfo) Reset() {
 	*x = PortraitInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12150,7 +12400,7 @@ func (x *PortraitInfo) String() string {
 func (*PortraitInfo) ProtoMessage() {}
 
 func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12163,7 +12413,7 @@ func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitInfo.ProtoReflect.Descriptor instead.
 func (*PortraitInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
 }
 
 func (x *PortraitInfo) GetPerson() string {
@@ -12202,7 +12452,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12214,7 +12464,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12227,7 +12477,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -12266,7 +12516,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12278,7 +12528,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12291,7 +12541,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
 }
 
 type ExportRequest struct {
@@ -12307,7 +12557,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12319,7 +12569,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12332,7 +12582,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -12368,7 +12618,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12380,7 +12630,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12393,7 +12643,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -12422,7 +12672,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12434,7 +12684,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12447,7 +12697,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -12475,7 +12725,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12487,7 +12737,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12500,7 +12750,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -12525,7 +12775,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12537,7 +12787,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12550,7 +12800,7 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
 }
 
 type EventsResponse struct {
@@ -12581,7 +12831,7 @@ type EventsResponse struct {
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12593,7 +12843,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12606,7 +12856,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -12725,7 +12975,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12737,7 +12987,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12750,7 +13000,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -12769,7 +13019,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12781,7 +13031,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12794,7 +13044,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -12838,7 +13088,7 @@ type PhoneAddress struct {
 
 func (x *PhoneAddress) Reset() {
 	*x = PhoneAddress{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12850,7 +13100,7 @@ func (x *PhoneAddress) String() string {
 func (*PhoneAddress) ProtoMessage() {}
 
 func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12863,7 +13113,7 @@ func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhoneAddress.ProtoReflect.Descriptor instead.
 func (*PhoneAddress) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *PhoneAddress) GetId() string {
@@ -12980,7 +13230,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12992,7 +13242,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13005,7 +13255,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *Visitor) GetPerson() *Person {
@@ -13059,7 +13309,7 @@ type OpenPhonesRequest struct {
 
 func (x *OpenPhonesRequest) Reset() {
 	*x = OpenPhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13071,7 +13321,7 @@ func (x *OpenPhonesRequest) String() string {
 func (*OpenPhonesRequest) ProtoMessage() {}
 
 func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13084,7 +13334,7 @@ func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesRequest.ProtoReflect.Descriptor instead.
 func (*OpenPhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
 }
 
 func (x *OpenPhonesRequest) GetRoom() string {
@@ -13138,7 +13388,7 @@ type OpenPhonesResponse struct {
 
 func (x *OpenPhonesResponse) Reset() {
 	*x = OpenPhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13150,7 +13400,7 @@ func (x *OpenPhonesResponse) String() string {
 func (*OpenPhonesResponse) ProtoMessage() {}
 
 func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13163,7 +13413,7 @@ func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesResponse.ProtoReflect.Descriptor instead.
 func (*OpenPhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *OpenPhonesResponse) GetAddress() *PhoneAddress {
@@ -13181,7 +13431,7 @@ type ListPhoneAddressesRequest struct {
 
 func (x *ListPhoneAddressesRequest) Reset() {
 	*x = ListPhoneAddressesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13193,7 +13443,7 @@ func (x *ListPhoneAddressesRequest) String() string {
 func (*ListPhoneAddressesRequest) ProtoMessage() {}
 
 func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13206,7 +13456,7 @@ func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesRequest.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
 }
 
 type ListPhoneAddressesResponse struct {
@@ -13218,7 +13468,7 @@ type ListPhoneAddressesResponse struct {
 
 func (x *ListPhoneAddressesResponse) Reset() {
 	*x = ListPhoneAddressesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13230,7 +13480,7 @@ func (x *ListPhoneAddressesResponse) String() string {
 func (*ListPhoneAddressesResponse) ProtoMessage() {}
 
 func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13243,7 +13493,7 @@ func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesResponse.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
 }
 
 func (x *ListPhoneAddressesResponse) GetAddresses() []*PhoneAddress {
@@ -13262,7 +13512,7 @@ type RevokePhonesRequest struct {
 
 func (x *RevokePhonesRequest) Reset() {
 	*x = RevokePhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13274,7 +13524,7 @@ func (x *RevokePhonesRequest) String() string {
 func (*RevokePhonesRequest) ProtoMessage() {}
 
 func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13287,7 +13537,7 @@ func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesRequest.ProtoReflect.Descriptor instead.
 func (*RevokePhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *RevokePhonesRequest) GetId() string {
@@ -13305,7 +13555,7 @@ type RevokePhonesResponse struct {
 
 func (x *RevokePhonesResponse) Reset() {
 	*x = RevokePhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13317,7 +13567,7 @@ func (x *RevokePhonesResponse) String() string {
 func (*RevokePhonesResponse) ProtoMessage() {}
 
 func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13330,7 +13580,7 @@ func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesResponse.ProtoReflect.Descriptor instead.
 func (*RevokePhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
 }
 
 // Claim reports that a new browser asks to continue as a phone user.
@@ -13346,7 +13596,7 @@ type Claim struct {
 
 func (x *Claim) Reset() {
 	*x = Claim{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13358,7 +13608,7 @@ func (x *Claim) String() string {
 func (*Claim) ProtoMessage() {}
 
 func (x *Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13371,7 +13621,7 @@ func (x *Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Claim.ProtoReflect.Descriptor instead.
 func (*Claim) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *Claim) GetName() string {
@@ -13407,7 +13657,7 @@ type ConfirmClaimRequest struct {
 
 func (x *ConfirmClaimRequest) Reset() {
 	*x = ConfirmClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13419,7 +13669,7 @@ func (x *ConfirmClaimRequest) String() string {
 func (*ConfirmClaimRequest) ProtoMessage() {}
 
 func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13432,7 +13682,7 @@ func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
 }
 
 func (x *ConfirmClaimRequest) GetRoom() string {
@@ -13464,7 +13714,7 @@ type ConfirmClaimResponse struct {
 
 func (x *ConfirmClaimResponse) Reset() {
 	*x = ConfirmClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13476,7 +13726,7 @@ func (x *ConfirmClaimResponse) String() string {
 func (*ConfirmClaimResponse) ProtoMessage() {}
 
 func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13489,7 +13739,7 @@ func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
 }
 
 type SignOutRequest struct {
@@ -13505,7 +13755,7 @@ type SignOutRequest struct {
 
 func (x *SignOutRequest) Reset() {
 	*x = SignOutRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13517,7 +13767,7 @@ func (x *SignOutRequest) String() string {
 func (*SignOutRequest) ProtoMessage() {}
 
 func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13530,7 +13780,7 @@ func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutRequest.ProtoReflect.Descriptor instead.
 func (*SignOutRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
 }
 
 func (x *SignOutRequest) GetRoom() string {
@@ -13562,7 +13812,7 @@ type SignOutResponse struct {
 
 func (x *SignOutResponse) Reset() {
 	*x = SignOutResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13574,7 +13824,7 @@ func (x *SignOutResponse) String() string {
 func (*SignOutResponse) ProtoMessage() {}
 
 func (x *SignOutResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13587,7 +13837,7 @@ func (x *SignOutResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutResponse.ProtoReflect.Descriptor instead.
 func (*SignOutResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
 }
 
 type RefuseClaimRequest struct {
@@ -13600,7 +13850,7 @@ type RefuseClaimRequest struct {
 
 func (x *RefuseClaimRequest) Reset() {
 	*x = RefuseClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13612,7 +13862,7 @@ func (x *RefuseClaimRequest) String() string {
 func (*RefuseClaimRequest) ProtoMessage() {}
 
 func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13625,7 +13875,7 @@ func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimRequest.ProtoReflect.Descriptor instead.
 func (*RefuseClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
 }
 
 func (x *RefuseClaimRequest) GetRoom() string {
@@ -13650,7 +13900,7 @@ type RefuseClaimResponse struct {
 
 func (x *RefuseClaimResponse) Reset() {
 	*x = RefuseClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13662,7 +13912,7 @@ func (x *RefuseClaimResponse) String() string {
 func (*RefuseClaimResponse) ProtoMessage() {}
 
 func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13675,7 +13925,7 @@ func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimResponse.ProtoReflect.Descriptor instead.
 func (*RefuseClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
 }
 
 type MergePeopleRequest struct {
@@ -13691,7 +13941,7 @@ type MergePeopleRequest struct {
 
 func (x *MergePeopleRequest) Reset() {
 	*x = MergePeopleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13703,7 +13953,7 @@ func (x *MergePeopleRequest) String() string {
 func (*MergePeopleRequest) ProtoMessage() {}
 
 func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13716,7 +13966,7 @@ func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleRequest.ProtoReflect.Descriptor instead.
 func (*MergePeopleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *MergePeopleRequest) GetRoom() string {
@@ -13748,7 +13998,7 @@ type MergePeopleResponse struct {
 
 func (x *MergePeopleResponse) Reset() {
 	*x = MergePeopleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13760,7 +14010,7 @@ func (x *MergePeopleResponse) String() string {
 func (*MergePeopleResponse) ProtoMessage() {}
 
 func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13773,7 +14023,7 @@ func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleResponse.ProtoReflect.Descriptor instead.
 func (*MergePeopleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
 }
 
 type OfferInstallersRequest struct {
@@ -13786,7 +14036,7 @@ type OfferInstallersRequest struct {
 
 func (x *OfferInstallersRequest) Reset() {
 	*x = OfferInstallersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13798,7 +14048,7 @@ func (x *OfferInstallersRequest) String() string {
 func (*OfferInstallersRequest) ProtoMessage() {}
 
 func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13811,7 +14061,7 @@ func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersRequest.ProtoReflect.Descriptor instead.
 func (*OfferInstallersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *OfferInstallersRequest) GetFolder() string {
@@ -13831,7 +14081,7 @@ type OfferInstallersResponse struct {
 
 func (x *OfferInstallersResponse) Reset() {
 	*x = OfferInstallersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13843,7 +14093,7 @@ func (x *OfferInstallersResponse) String() string {
 func (*OfferInstallersResponse) ProtoMessage() {}
 
 func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13856,7 +14106,7 @@ func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersResponse.ProtoReflect.Descriptor instead.
 func (*OfferInstallersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
 }
 
 func (x *OfferInstallersResponse) GetNames() []string {
@@ -13928,7 +14178,7 @@ type CardSpec struct {
 
 func (x *CardSpec) Reset() {
 	*x = CardSpec{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13940,7 +14190,7 @@ func (x *CardSpec) String() string {
 func (*CardSpec) ProtoMessage() {}
 
 func (x *CardSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13953,7 +14203,7 @@ func (x *CardSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardSpec.ProtoReflect.Descriptor instead.
 func (*CardSpec) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
 }
 
 func (x *CardSpec) GetType() string {
@@ -14155,7 +14405,7 @@ type RollEntry struct {
 
 func (x *RollEntry) Reset() {
 	*x = RollEntry{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14167,7 +14417,7 @@ func (x *RollEntry) String() string {
 func (*RollEntry) ProtoMessage() {}
 
 func (x *RollEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14180,7 +14430,7 @@ func (x *RollEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RollEntry.ProtoReflect.Descriptor instead.
 func (*RollEntry) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
 }
 
 func (x *RollEntry) GetName() string {
@@ -14241,7 +14491,7 @@ type Roll struct {
 
 func (x *Roll) Reset() {
 	*x = Roll{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14253,7 +14503,7 @@ func (x *Roll) String() string {
 func (*Roll) ProtoMessage() {}
 
 func (x *Roll) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14266,7 +14516,7 @@ func (x *Roll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Roll.ProtoReflect.Descriptor instead.
 func (*Roll) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
 }
 
 func (x *Roll) GetEntries() []*RollEntry {
@@ -14370,7 +14620,7 @@ type Tally struct {
 
 func (x *Tally) Reset() {
 	*x = Tally{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14382,7 +14632,7 @@ func (x *Tally) String() string {
 func (*Tally) ProtoMessage() {}
 
 func (x *Tally) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14395,7 +14645,7 @@ func (x *Tally) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tally.ProtoReflect.Descriptor instead.
 func (*Tally) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
 }
 
 func (x *Tally) GetCast() int64 {
@@ -14554,7 +14804,7 @@ type Ballot struct {
 
 func (x *Ballot) Reset() {
 	*x = Ballot{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14566,7 +14816,7 @@ func (x *Ballot) String() string {
 func (*Ballot) ProtoMessage() {}
 
 func (x *Ballot) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14579,7 +14829,7 @@ func (x *Ballot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ballot.ProtoReflect.Descriptor instead.
 func (*Ballot) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
 }
 
 func (x *Ballot) GetProxyFor() string {
@@ -14631,7 +14881,7 @@ type Teller struct {
 
 func (x *Teller) Reset() {
 	*x = Teller{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14643,7 +14893,7 @@ func (x *Teller) String() string {
 func (*Teller) ProtoMessage() {}
 
 func (x *Teller) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14656,7 +14906,7 @@ func (x *Teller) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Teller.ProtoReflect.Descriptor instead.
 func (*Teller) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *Teller) GetPerson() *Person {
@@ -14723,7 +14973,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14735,7 +14985,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14748,7 +14998,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{228}
 }
 
 func (x *Move) GetDo() string {
@@ -14921,7 +15171,7 @@ type Card struct {
 
 func (x *Card) Reset() {
 	*x = Card{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14933,7 +15183,7 @@ func (x *Card) String() string {
 func (*Card) ProtoMessage() {}
 
 func (x *Card) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14946,7 +15196,7 @@ func (x *Card) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Card.ProtoReflect.Descriptor instead.
 func (*Card) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *Card) GetId() string {
@@ -15220,7 +15470,7 @@ type CardItem struct {
 
 func (x *CardItem) Reset() {
 	*x = CardItem{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15232,7 +15482,7 @@ func (x *CardItem) String() string {
 func (*CardItem) ProtoMessage() {}
 
 func (x *CardItem) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15245,7 +15495,7 @@ func (x *CardItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardItem.ProtoReflect.Descriptor instead.
 func (*CardItem) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{230}
 }
 
 func (x *CardItem) GetId() string {
@@ -15439,7 +15689,7 @@ type CardsRequest struct {
 
 func (x *CardsRequest) Reset() {
 	*x = CardsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15451,7 +15701,7 @@ func (x *CardsRequest) String() string {
 func (*CardsRequest) ProtoMessage() {}
 
 func (x *CardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15464,7 +15714,7 @@ func (x *CardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsRequest.ProtoReflect.Descriptor instead.
 func (*CardsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{231}
 }
 
 func (x *CardsRequest) GetRoom() string {
@@ -15532,7 +15782,7 @@ type CardsResponse struct {
 
 func (x *CardsResponse) Reset() {
 	*x = CardsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15544,7 +15794,7 @@ func (x *CardsResponse) String() string {
 func (*CardsResponse) ProtoMessage() {}
 
 func (x *CardsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15557,7 +15807,7 @@ func (x *CardsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsResponse.ProtoReflect.Descriptor instead.
 func (*CardsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{227}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{232}
 }
 
 func (x *CardsResponse) GetCards() []*Card {
@@ -15580,7 +15830,7 @@ type MinutesRequest struct {
 
 func (x *MinutesRequest) Reset() {
 	*x = MinutesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15592,7 +15842,7 @@ func (x *MinutesRequest) String() string {
 func (*MinutesRequest) ProtoMessage() {}
 
 func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15605,7 +15855,7 @@ func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesRequest.ProtoReflect.Descriptor instead.
 func (*MinutesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{228}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{233}
 }
 
 func (x *MinutesRequest) GetRoom() string {
@@ -15638,7 +15888,7 @@ type MinutesResponse struct {
 
 func (x *MinutesResponse) Reset() {
 	*x = MinutesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15650,7 +15900,7 @@ func (x *MinutesResponse) String() string {
 func (*MinutesResponse) ProtoMessage() {}
 
 func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15663,7 +15913,7 @@ func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesResponse.ProtoReflect.Descriptor instead.
 func (*MinutesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{229}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{234}
 }
 
 func (x *MinutesResponse) GetData() []byte {
@@ -15691,7 +15941,7 @@ type Mailbox struct {
 
 func (x *Mailbox) Reset() {
 	*x = Mailbox{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15703,7 +15953,7 @@ func (x *Mailbox) String() string {
 func (*Mailbox) ProtoMessage() {}
 
 func (x *Mailbox) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15716,7 +15966,7 @@ func (x *Mailbox) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mailbox.ProtoReflect.Descriptor instead.
 func (*Mailbox) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{230}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{235}
 }
 
 func (x *Mailbox) GetName() string {
@@ -15774,7 +16024,7 @@ type AddMailboxRequest struct {
 
 func (x *AddMailboxRequest) Reset() {
 	*x = AddMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15786,7 +16036,7 @@ func (x *AddMailboxRequest) String() string {
 func (*AddMailboxRequest) ProtoMessage() {}
 
 func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15799,7 +16049,7 @@ func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxRequest.ProtoReflect.Descriptor instead.
 func (*AddMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{231}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{236}
 }
 
 func (x *AddMailboxRequest) GetLink() string {
@@ -15839,7 +16089,7 @@ type AddMailboxResponse struct {
 
 func (x *AddMailboxResponse) Reset() {
 	*x = AddMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15851,7 +16101,7 @@ func (x *AddMailboxResponse) String() string {
 func (*AddMailboxResponse) ProtoMessage() {}
 
 func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15864,7 +16114,7 @@ func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxResponse.ProtoReflect.Descriptor instead.
 func (*AddMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{232}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{237}
 }
 
 func (x *AddMailboxResponse) GetMailbox() *Mailbox {
@@ -15883,7 +16133,7 @@ type ListMailboxesRequest struct {
 
 func (x *ListMailboxesRequest) Reset() {
 	*x = ListMailboxesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15895,7 +16145,7 @@ func (x *ListMailboxesRequest) String() string {
 func (*ListMailboxesRequest) ProtoMessage() {}
 
 func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15908,7 +16158,7 @@ func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{233}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{238}
 }
 
 func (x *ListMailboxesRequest) GetRoom() string {
@@ -15927,7 +16177,7 @@ type ListMailboxesResponse struct {
 
 func (x *ListMailboxesResponse) Reset() {
 	*x = ListMailboxesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15939,7 +16189,7 @@ func (x *ListMailboxesResponse) String() string {
 func (*ListMailboxesResponse) ProtoMessage() {}
 
 func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15952,7 +16202,7 @@ func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{234}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{239}
 }
 
 func (x *ListMailboxesResponse) GetMailboxes() []*Mailbox {
@@ -15973,7 +16223,7 @@ type RemoveMailboxRequest struct {
 
 func (x *RemoveMailboxRequest) Reset() {
 	*x = RemoveMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15985,7 +16235,7 @@ func (x *RemoveMailboxRequest) String() string {
 func (*RemoveMailboxRequest) ProtoMessage() {}
 
 func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15998,7 +16248,7 @@ func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{235}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{240}
 }
 
 func (x *RemoveMailboxRequest) GetRoom() string {
@@ -16023,7 +16273,7 @@ type RemoveMailboxResponse struct {
 
 func (x *RemoveMailboxResponse) Reset() {
 	*x = RemoveMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16035,7 +16285,7 @@ func (x *RemoveMailboxResponse) String() string {
 func (*RemoveMailboxResponse) ProtoMessage() {}
 
 func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16048,7 +16298,7 @@ func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{236}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{241}
 }
 
 type SettleRequest struct {
@@ -16066,7 +16316,7 @@ type SettleRequest struct {
 
 func (x *SettleRequest) Reset() {
 	*x = SettleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16078,7 +16328,7 @@ func (x *SettleRequest) String() string {
 func (*SettleRequest) ProtoMessage() {}
 
 func (x *SettleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16091,7 +16341,7 @@ func (x *SettleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleRequest.ProtoReflect.Descriptor instead.
 func (*SettleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{237}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{242}
 }
 
 func (x *SettleRequest) GetRoom() string {
@@ -16130,7 +16380,7 @@ type SettleResponse struct {
 
 func (x *SettleResponse) Reset() {
 	*x = SettleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16142,7 +16392,7 @@ func (x *SettleResponse) String() string {
 func (*SettleResponse) ProtoMessage() {}
 
 func (x *SettleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16155,7 +16405,7 @@ func (x *SettleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleResponse.ProtoReflect.Descriptor instead.
 func (*SettleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{238}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{243}
 }
 
 // MailboxLink lets people use a mailbox.
@@ -16174,7 +16424,7 @@ type MailboxLink struct {
 
 func (x *MailboxLink) Reset() {
 	*x = MailboxLink{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16186,7 +16436,7 @@ func (x *MailboxLink) String() string {
 func (*MailboxLink) ProtoMessage() {}
 
 func (x *MailboxLink) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16199,7 +16449,7 @@ func (x *MailboxLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLink.ProtoReflect.Descriptor instead.
 func (*MailboxLink) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{239}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{244}
 }
 
 func (x *MailboxLink) GetId() string {
@@ -16250,7 +16500,7 @@ type MailboxLimits struct {
 
 func (x *MailboxLimits) Reset() {
 	*x = MailboxLimits{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16262,7 +16512,7 @@ func (x *MailboxLimits) String() string {
 func (*MailboxLimits) ProtoMessage() {}
 
 func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16275,7 +16525,7 @@ func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLimits.ProtoReflect.Descriptor instead.
 func (*MailboxLimits) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{240}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{245}
 }
 
 func (x *MailboxLimits) GetBytes() int64 {
@@ -16304,7 +16554,7 @@ type MailboxStatus struct {
 
 func (x *MailboxStatus) Reset() {
 	*x = MailboxStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16316,7 +16566,7 @@ func (x *MailboxStatus) String() string {
 func (*MailboxStatus) ProtoMessage() {}
 
 func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16329,7 +16579,7 @@ func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxStatus.ProtoReflect.Descriptor instead.
 func (*MailboxStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{241}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{246}
 }
 
 func (x *MailboxStatus) GetLimits() *MailboxLimits {
@@ -16373,7 +16623,7 @@ type KeptRoom struct {
 
 func (x *KeptRoom) Reset() {
 	*x = KeptRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16385,7 +16635,7 @@ func (x *KeptRoom) String() string {
 func (*KeptRoom) ProtoMessage() {}
 
 func (x *KeptRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16398,7 +16648,7 @@ func (x *KeptRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptRoom.ProtoReflect.Descriptor instead.
 func (*KeptRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{242}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{247}
 }
 
 func (x *KeptRoom) GetId() string {
@@ -16501,7 +16751,7 @@ type NewMailboxLinkRequest struct {
 
 func (x *NewMailboxLinkRequest) Reset() {
 	*x = NewMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16513,7 +16763,7 @@ func (x *NewMailboxLinkRequest) String() string {
 func (*NewMailboxLinkRequest) ProtoMessage() {}
 
 func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16526,7 +16776,7 @@ func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{243}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{248}
 }
 
 func (x *NewMailboxLinkRequest) GetLabel() string {
@@ -16545,7 +16795,7 @@ type NewMailboxLinkResponse struct {
 
 func (x *NewMailboxLinkResponse) Reset() {
 	*x = NewMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16557,7 +16807,7 @@ func (x *NewMailboxLinkResponse) String() string {
 func (*NewMailboxLinkResponse) ProtoMessage() {}
 
 func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16570,7 +16820,7 @@ func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{244}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{249}
 }
 
 func (x *NewMailboxLinkResponse) GetLink() *MailboxLink {
@@ -16588,7 +16838,7 @@ type ListMailboxLinksRequest struct {
 
 func (x *ListMailboxLinksRequest) Reset() {
 	*x = ListMailboxLinksRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16600,7 +16850,7 @@ func (x *ListMailboxLinksRequest) String() string {
 func (*ListMailboxLinksRequest) ProtoMessage() {}
 
 func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16613,7 +16863,7 @@ func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{245}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{250}
 }
 
 type ListMailboxLinksResponse struct {
@@ -16625,7 +16875,7 @@ type ListMailboxLinksResponse struct {
 
 func (x *ListMailboxLinksResponse) Reset() {
 	*x = ListMailboxLinksResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16637,7 +16887,7 @@ func (x *ListMailboxLinksResponse) String() string {
 func (*ListMailboxLinksResponse) ProtoMessage() {}
 
 func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16650,7 +16900,7 @@ func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{246}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{251}
 }
 
 func (x *ListMailboxLinksResponse) GetLinks() []*MailboxLink {
@@ -16669,7 +16919,7 @@ type RevokeMailboxLinkRequest struct {
 
 func (x *RevokeMailboxLinkRequest) Reset() {
 	*x = RevokeMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16681,7 +16931,7 @@ func (x *RevokeMailboxLinkRequest) String() string {
 func (*RevokeMailboxLinkRequest) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16694,7 +16944,7 @@ func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{247}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{252}
 }
 
 func (x *RevokeMailboxLinkRequest) GetId() string {
@@ -16712,7 +16962,7 @@ type RevokeMailboxLinkResponse struct {
 
 func (x *RevokeMailboxLinkResponse) Reset() {
 	*x = RevokeMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16724,7 +16974,7 @@ func (x *RevokeMailboxLinkResponse) String() string {
 func (*RevokeMailboxLinkResponse) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16737,7 +16987,7 @@ func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{248}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{253}
 }
 
 type SetMailboxLimitsRequest struct {
@@ -16751,7 +17001,7 @@ type SetMailboxLimitsRequest struct {
 
 func (x *SetMailboxLimitsRequest) Reset() {
 	*x = SetMailboxLimitsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16763,7 +17013,7 @@ func (x *SetMailboxLimitsRequest) String() string {
 func (*SetMailboxLimitsRequest) ProtoMessage() {}
 
 func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16776,7 +17026,7 @@ func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsRequest.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{249}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{254}
 }
 
 func (x *SetMailboxLimitsRequest) GetRoom() string {
@@ -16801,7 +17051,7 @@ type SetMailboxLimitsResponse struct {
 
 func (x *SetMailboxLimitsResponse) Reset() {
 	*x = SetMailboxLimitsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16813,7 +17063,7 @@ func (x *SetMailboxLimitsResponse) String() string {
 func (*SetMailboxLimitsResponse) ProtoMessage() {}
 
 func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16826,7 +17076,7 @@ func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsResponse.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{250}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{255}
 }
 
 type DropKeptRoomRequest struct {
@@ -16838,7 +17088,7 @@ type DropKeptRoomRequest struct {
 
 func (x *DropKeptRoomRequest) Reset() {
 	*x = DropKeptRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16850,7 +17100,7 @@ func (x *DropKeptRoomRequest) String() string {
 func (*DropKeptRoomRequest) ProtoMessage() {}
 
 func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16863,7 +17113,7 @@ func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomRequest.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{251}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{256}
 }
 
 func (x *DropKeptRoomRequest) GetRoom() string {
@@ -16881,7 +17131,7 @@ type DropKeptRoomResponse struct {
 
 func (x *DropKeptRoomResponse) Reset() {
 	*x = DropKeptRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16893,7 +17143,7 @@ func (x *DropKeptRoomResponse) String() string {
 func (*DropKeptRoomResponse) ProtoMessage() {}
 
 func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16906,7 +17156,7 @@ func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomResponse.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{252}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{257}
 }
 
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
@@ -17633,13 +17883,28 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x13RevokeInviteRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\"\x16\n" +
-	"\x14RevokeInviteResponse\"\x87\x01\n" +
+	"\x14RevokeInviteResponse\"\xb6\x01\n" +
 	"\x06Device\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x12\n" +
 	"\x04self\x18\x03 \x01(\bR\x04self\x12\x16\n" +
 	"\x06online\x18\x04 \x01(\bR\x06online\x12$\n" +
-	"\x0elinked_unix_ms\x18\x05 \x01(\x03R\flinkedUnixMs\"\x10\n" +
+	"\x0elinked_unix_ms\x18\x05 \x01(\x03R\flinkedUnixMs\x12-\n" +
+	"\x06groups\x18\x06 \x01(\v2\x15.tertulia.v1.ProgressR\x06groups\"k\n" +
+	"\rLinkCandidate\x12\x17\n" +
+	"\apeer_id\x18\x01 \x01(\tR\x06peerId\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
+	"\x06number\x18\x03 \x01(\tR\x06number\x12\x15\n" +
+	"\x06is_new\x18\x04 \x01(\bR\x05isNew\".\n" +
+	"\x15LinkCandidatesRequest\x12\x15\n" +
+	"\x06is_new\x18\x01 \x01(\bR\x05isNew\"T\n" +
+	"\x16LinkCandidatesResponse\x12:\n" +
+	"\n" +
+	"candidates\x18\x01 \x03(\v2\x1a.tertulia.v1.LinkCandidateR\n" +
+	"candidates\"N\n" +
+	"\x12ConfirmLinkRequest\x128\n" +
+	"\tcandidate\x18\x01 \x01(\v2\x1a.tertulia.v1.LinkCandidateR\tcandidate\"\x15\n" +
+	"\x13ConfirmLinkResponse\"\x10\n" +
 	"\x0eDevicesRequest\"@\n" +
 	"\x0fDevicesResponse\x12-\n" +
 	"\adevices\x18\x01 \x03(\v2\x13.tertulia.v1.DeviceR\adevices\"-\n" +
@@ -18260,12 +18525,14 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"SendStream\x12\x1e.tertulia.v1.SendStreamRequest\x1a\x1f.tertulia.v1.SendStreamResponse(\x010\x012\xaf\x01\n" +
 	"\fTimerService\x12G\n" +
 	"\bSetTimer\x12\x1c.tertulia.v1.SetTimerRequest\x1a\x1d.tertulia.v1.SetTimerResponse\x12V\n" +
-	"\rIgnoringTimer\x12!.tertulia.v1.IgnoringTimerRequest\x1a\".tertulia.v1.IgnoringTimerResponse2\x8d\x02\n" +
+	"\rIgnoringTimer\x12!.tertulia.v1.IgnoringTimerRequest\x1a\".tertulia.v1.IgnoringTimerResponse2\xba\x03\n" +
 	"\x0fExtendedService\x12S\n" +
 	"\fContinueRoom\x12 .tertulia.v1.ContinueRoomRequest\x1a!.tertulia.v1.ContinueRoomResponse\x12M\n" +
 	"\n" +
 	"FollowRoom\x12\x1e.tertulia.v1.FollowRoomRequest\x1a\x1f.tertulia.v1.FollowRoomResponse\x12V\n" +
-	"\rSyncWorkspace\x12!.tertulia.v1.SyncWorkspaceRequest\x1a\".tertulia.v1.SyncWorkspaceResponse2\xaf\x01\n" +
+	"\rSyncWorkspace\x12!.tertulia.v1.SyncWorkspaceRequest\x1a\".tertulia.v1.SyncWorkspaceResponse\x12Y\n" +
+	"\x0eLinkCandidates\x12\".tertulia.v1.LinkCandidatesRequest\x1a#.tertulia.v1.LinkCandidatesResponse\x12P\n" +
+	"\vConfirmLink\x12\x1f.tertulia.v1.ConfirmLinkRequest\x1a .tertulia.v1.ConfirmLinkResponse2\xaf\x01\n" +
 	"\x0fInternetService\x12P\n" +
 	"\vSetInternet\x12\x1f.tertulia.v1.SetInternetRequest\x1a .tertulia.v1.SetInternetResponse\x12J\n" +
 	"\tLinkReach\x12\x1d.tertulia.v1.LinkReachRequest\x1a\x1e.tertulia.v1.LinkReachResponse2\xd6\x01\n" +
@@ -18300,7 +18567,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 258)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 263)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                      // 0: tertulia.v1.Error
 	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
@@ -18455,111 +18722,116 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*RevokeInviteRequest)(nil),        // 150: tertulia.v1.RevokeInviteRequest
 	(*RevokeInviteResponse)(nil),       // 151: tertulia.v1.RevokeInviteResponse
 	(*Device)(nil),                     // 152: tertulia.v1.Device
-	(*DevicesRequest)(nil),             // 153: tertulia.v1.DevicesRequest
-	(*DevicesResponse)(nil),            // 154: tertulia.v1.DevicesResponse
-	(*LinkCodeRequest)(nil),            // 155: tertulia.v1.LinkCodeRequest
-	(*LinkCodeResponse)(nil),           // 156: tertulia.v1.LinkCodeResponse
-	(*LinkDeviceRequest)(nil),          // 157: tertulia.v1.LinkDeviceRequest
-	(*LinkDeviceResponse)(nil),         // 158: tertulia.v1.LinkDeviceResponse
-	(*RemoveDeviceRequest)(nil),        // 159: tertulia.v1.RemoveDeviceRequest
-	(*RemoveDeviceResponse)(nil),       // 160: tertulia.v1.RemoveDeviceResponse
-	(*OpenGrant)(nil),                  // 161: tertulia.v1.OpenGrant
-	(*GrantRequest)(nil),               // 162: tertulia.v1.GrantRequest
-	(*GrantResponse)(nil),              // 163: tertulia.v1.GrantResponse
-	(*ListGrantsRequest)(nil),          // 164: tertulia.v1.ListGrantsRequest
-	(*ListGrantsResponse)(nil),         // 165: tertulia.v1.ListGrantsResponse
-	(*RevokeGrantRequest)(nil),         // 166: tertulia.v1.RevokeGrantRequest
-	(*RevokeGrantResponse)(nil),        // 167: tertulia.v1.RevokeGrantResponse
-	(*StatusRequest)(nil),              // 168: tertulia.v1.StatusRequest
-	(*StatusResponse)(nil),             // 169: tertulia.v1.StatusResponse
-	(*Warning)(nil),                    // 170: tertulia.v1.Warning
-	(*ViewRequest)(nil),                // 171: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),               // 172: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),             // 173: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),            // 174: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),                // 175: tertulia.v1.PageRequest
-	(*PageResponse)(nil),               // 176: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),               // 177: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),              // 178: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),              // 179: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),             // 180: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),         // 181: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),        // 182: tertulia.v1.SetUsernameResponse
-	(*SetPortraitRequest)(nil),         // 183: tertulia.v1.SetPortraitRequest
-	(*SetPortraitResponse)(nil),        // 184: tertulia.v1.SetPortraitResponse
-	(*PortraitRequest)(nil),            // 185: tertulia.v1.PortraitRequest
-	(*PortraitResponse)(nil),           // 186: tertulia.v1.PortraitResponse
-	(*PortraitInfo)(nil),               // 187: tertulia.v1.PortraitInfo
-	(*MarkReadRequest)(nil),            // 188: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),           // 189: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),              // 190: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),             // 191: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),              // 192: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),             // 193: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),              // 194: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),             // 195: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),              // 196: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),             // 197: tertulia.v1.BackupResponse
-	(*PhoneAddress)(nil),               // 198: tertulia.v1.PhoneAddress
-	(*Visitor)(nil),                    // 199: tertulia.v1.Visitor
-	(*OpenPhonesRequest)(nil),          // 200: tertulia.v1.OpenPhonesRequest
-	(*OpenPhonesResponse)(nil),         // 201: tertulia.v1.OpenPhonesResponse
-	(*ListPhoneAddressesRequest)(nil),  // 202: tertulia.v1.ListPhoneAddressesRequest
-	(*ListPhoneAddressesResponse)(nil), // 203: tertulia.v1.ListPhoneAddressesResponse
-	(*RevokePhonesRequest)(nil),        // 204: tertulia.v1.RevokePhonesRequest
-	(*RevokePhonesResponse)(nil),       // 205: tertulia.v1.RevokePhonesResponse
-	(*Claim)(nil),                      // 206: tertulia.v1.Claim
-	(*ConfirmClaimRequest)(nil),        // 207: tertulia.v1.ConfirmClaimRequest
-	(*ConfirmClaimResponse)(nil),       // 208: tertulia.v1.ConfirmClaimResponse
-	(*SignOutRequest)(nil),             // 209: tertulia.v1.SignOutRequest
-	(*SignOutResponse)(nil),            // 210: tertulia.v1.SignOutResponse
-	(*RefuseClaimRequest)(nil),         // 211: tertulia.v1.RefuseClaimRequest
-	(*RefuseClaimResponse)(nil),        // 212: tertulia.v1.RefuseClaimResponse
-	(*MergePeopleRequest)(nil),         // 213: tertulia.v1.MergePeopleRequest
-	(*MergePeopleResponse)(nil),        // 214: tertulia.v1.MergePeopleResponse
-	(*OfferInstallersRequest)(nil),     // 215: tertulia.v1.OfferInstallersRequest
-	(*OfferInstallersResponse)(nil),    // 216: tertulia.v1.OfferInstallersResponse
-	(*CardSpec)(nil),                   // 217: tertulia.v1.CardSpec
-	(*RollEntry)(nil),                  // 218: tertulia.v1.RollEntry
-	(*Roll)(nil),                       // 219: tertulia.v1.Roll
-	(*Tally)(nil),                      // 220: tertulia.v1.Tally
-	(*Ballot)(nil),                     // 221: tertulia.v1.Ballot
-	(*Teller)(nil),                     // 222: tertulia.v1.Teller
-	(*Move)(nil),                       // 223: tertulia.v1.Move
-	(*Card)(nil),                       // 224: tertulia.v1.Card
-	(*CardItem)(nil),                   // 225: tertulia.v1.CardItem
-	(*CardsRequest)(nil),               // 226: tertulia.v1.CardsRequest
-	(*CardsResponse)(nil),              // 227: tertulia.v1.CardsResponse
-	(*MinutesRequest)(nil),             // 228: tertulia.v1.MinutesRequest
-	(*MinutesResponse)(nil),            // 229: tertulia.v1.MinutesResponse
-	(*Mailbox)(nil),                    // 230: tertulia.v1.Mailbox
-	(*AddMailboxRequest)(nil),          // 231: tertulia.v1.AddMailboxRequest
-	(*AddMailboxResponse)(nil),         // 232: tertulia.v1.AddMailboxResponse
-	(*ListMailboxesRequest)(nil),       // 233: tertulia.v1.ListMailboxesRequest
-	(*ListMailboxesResponse)(nil),      // 234: tertulia.v1.ListMailboxesResponse
-	(*RemoveMailboxRequest)(nil),       // 235: tertulia.v1.RemoveMailboxRequest
-	(*RemoveMailboxResponse)(nil),      // 236: tertulia.v1.RemoveMailboxResponse
-	(*SettleRequest)(nil),              // 237: tertulia.v1.SettleRequest
-	(*SettleResponse)(nil),             // 238: tertulia.v1.SettleResponse
-	(*MailboxLink)(nil),                // 239: tertulia.v1.MailboxLink
-	(*MailboxLimits)(nil),              // 240: tertulia.v1.MailboxLimits
-	(*MailboxStatus)(nil),              // 241: tertulia.v1.MailboxStatus
-	(*KeptRoom)(nil),                   // 242: tertulia.v1.KeptRoom
-	(*NewMailboxLinkRequest)(nil),      // 243: tertulia.v1.NewMailboxLinkRequest
-	(*NewMailboxLinkResponse)(nil),     // 244: tertulia.v1.NewMailboxLinkResponse
-	(*ListMailboxLinksRequest)(nil),    // 245: tertulia.v1.ListMailboxLinksRequest
-	(*ListMailboxLinksResponse)(nil),   // 246: tertulia.v1.ListMailboxLinksResponse
-	(*RevokeMailboxLinkRequest)(nil),   // 247: tertulia.v1.RevokeMailboxLinkRequest
-	(*RevokeMailboxLinkResponse)(nil),  // 248: tertulia.v1.RevokeMailboxLinkResponse
-	(*SetMailboxLimitsRequest)(nil),    // 249: tertulia.v1.SetMailboxLimitsRequest
-	(*SetMailboxLimitsResponse)(nil),   // 250: tertulia.v1.SetMailboxLimitsResponse
-	(*DropKeptRoomRequest)(nil),        // 251: tertulia.v1.DropKeptRoomRequest
-	(*DropKeptRoomResponse)(nil),       // 252: tertulia.v1.DropKeptRoomResponse
-	nil,                                // 253: tertulia.v1.Workspace.DraftsEntry
-	nil,                                // 254: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                                // 255: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                                // 256: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                                // 257: tertulia.v1.ChangesResponse.RoomsEntry
+	(*LinkCandidate)(nil),              // 153: tertulia.v1.LinkCandidate
+	(*LinkCandidatesRequest)(nil),      // 154: tertulia.v1.LinkCandidatesRequest
+	(*LinkCandidatesResponse)(nil),     // 155: tertulia.v1.LinkCandidatesResponse
+	(*ConfirmLinkRequest)(nil),         // 156: tertulia.v1.ConfirmLinkRequest
+	(*ConfirmLinkResponse)(nil),        // 157: tertulia.v1.ConfirmLinkResponse
+	(*DevicesRequest)(nil),             // 158: tertulia.v1.DevicesRequest
+	(*DevicesResponse)(nil),            // 159: tertulia.v1.DevicesResponse
+	(*LinkCodeRequest)(nil),            // 160: tertulia.v1.LinkCodeRequest
+	(*LinkCodeResponse)(nil),           // 161: tertulia.v1.LinkCodeResponse
+	(*LinkDeviceRequest)(nil),          // 162: tertulia.v1.LinkDeviceRequest
+	(*LinkDeviceResponse)(nil),         // 163: tertulia.v1.LinkDeviceResponse
+	(*RemoveDeviceRequest)(nil),        // 164: tertulia.v1.RemoveDeviceRequest
+	(*RemoveDeviceResponse)(nil),       // 165: tertulia.v1.RemoveDeviceResponse
+	(*OpenGrant)(nil),                  // 166: tertulia.v1.OpenGrant
+	(*GrantRequest)(nil),               // 167: tertulia.v1.GrantRequest
+	(*GrantResponse)(nil),              // 168: tertulia.v1.GrantResponse
+	(*ListGrantsRequest)(nil),          // 169: tertulia.v1.ListGrantsRequest
+	(*ListGrantsResponse)(nil),         // 170: tertulia.v1.ListGrantsResponse
+	(*RevokeGrantRequest)(nil),         // 171: tertulia.v1.RevokeGrantRequest
+	(*RevokeGrantResponse)(nil),        // 172: tertulia.v1.RevokeGrantResponse
+	(*StatusRequest)(nil),              // 173: tertulia.v1.StatusRequest
+	(*StatusResponse)(nil),             // 174: tertulia.v1.StatusResponse
+	(*Warning)(nil),                    // 175: tertulia.v1.Warning
+	(*ViewRequest)(nil),                // 176: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),               // 177: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),             // 178: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),            // 179: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),                // 180: tertulia.v1.PageRequest
+	(*PageResponse)(nil),               // 181: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),               // 182: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),              // 183: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),              // 184: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),             // 185: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),         // 186: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),        // 187: tertulia.v1.SetUsernameResponse
+	(*SetPortraitRequest)(nil),         // 188: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),        // 189: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),            // 190: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),           // 191: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),               // 192: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),            // 193: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),           // 194: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),              // 195: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),             // 196: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),              // 197: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),             // 198: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),              // 199: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),             // 200: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),              // 201: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),             // 202: tertulia.v1.BackupResponse
+	(*PhoneAddress)(nil),               // 203: tertulia.v1.PhoneAddress
+	(*Visitor)(nil),                    // 204: tertulia.v1.Visitor
+	(*OpenPhonesRequest)(nil),          // 205: tertulia.v1.OpenPhonesRequest
+	(*OpenPhonesResponse)(nil),         // 206: tertulia.v1.OpenPhonesResponse
+	(*ListPhoneAddressesRequest)(nil),  // 207: tertulia.v1.ListPhoneAddressesRequest
+	(*ListPhoneAddressesResponse)(nil), // 208: tertulia.v1.ListPhoneAddressesResponse
+	(*RevokePhonesRequest)(nil),        // 209: tertulia.v1.RevokePhonesRequest
+	(*RevokePhonesResponse)(nil),       // 210: tertulia.v1.RevokePhonesResponse
+	(*Claim)(nil),                      // 211: tertulia.v1.Claim
+	(*ConfirmClaimRequest)(nil),        // 212: tertulia.v1.ConfirmClaimRequest
+	(*ConfirmClaimResponse)(nil),       // 213: tertulia.v1.ConfirmClaimResponse
+	(*SignOutRequest)(nil),             // 214: tertulia.v1.SignOutRequest
+	(*SignOutResponse)(nil),            // 215: tertulia.v1.SignOutResponse
+	(*RefuseClaimRequest)(nil),         // 216: tertulia.v1.RefuseClaimRequest
+	(*RefuseClaimResponse)(nil),        // 217: tertulia.v1.RefuseClaimResponse
+	(*MergePeopleRequest)(nil),         // 218: tertulia.v1.MergePeopleRequest
+	(*MergePeopleResponse)(nil),        // 219: tertulia.v1.MergePeopleResponse
+	(*OfferInstallersRequest)(nil),     // 220: tertulia.v1.OfferInstallersRequest
+	(*OfferInstallersResponse)(nil),    // 221: tertulia.v1.OfferInstallersResponse
+	(*CardSpec)(nil),                   // 222: tertulia.v1.CardSpec
+	(*RollEntry)(nil),                  // 223: tertulia.v1.RollEntry
+	(*Roll)(nil),                       // 224: tertulia.v1.Roll
+	(*Tally)(nil),                      // 225: tertulia.v1.Tally
+	(*Ballot)(nil),                     // 226: tertulia.v1.Ballot
+	(*Teller)(nil),                     // 227: tertulia.v1.Teller
+	(*Move)(nil),                       // 228: tertulia.v1.Move
+	(*Card)(nil),                       // 229: tertulia.v1.Card
+	(*CardItem)(nil),                   // 230: tertulia.v1.CardItem
+	(*CardsRequest)(nil),               // 231: tertulia.v1.CardsRequest
+	(*CardsResponse)(nil),              // 232: tertulia.v1.CardsResponse
+	(*MinutesRequest)(nil),             // 233: tertulia.v1.MinutesRequest
+	(*MinutesResponse)(nil),            // 234: tertulia.v1.MinutesResponse
+	(*Mailbox)(nil),                    // 235: tertulia.v1.Mailbox
+	(*AddMailboxRequest)(nil),          // 236: tertulia.v1.AddMailboxRequest
+	(*AddMailboxResponse)(nil),         // 237: tertulia.v1.AddMailboxResponse
+	(*ListMailboxesRequest)(nil),       // 238: tertulia.v1.ListMailboxesRequest
+	(*ListMailboxesResponse)(nil),      // 239: tertulia.v1.ListMailboxesResponse
+	(*RemoveMailboxRequest)(nil),       // 240: tertulia.v1.RemoveMailboxRequest
+	(*RemoveMailboxResponse)(nil),      // 241: tertulia.v1.RemoveMailboxResponse
+	(*SettleRequest)(nil),              // 242: tertulia.v1.SettleRequest
+	(*SettleResponse)(nil),             // 243: tertulia.v1.SettleResponse
+	(*MailboxLink)(nil),                // 244: tertulia.v1.MailboxLink
+	(*MailboxLimits)(nil),              // 245: tertulia.v1.MailboxLimits
+	(*MailboxStatus)(nil),              // 246: tertulia.v1.MailboxStatus
+	(*KeptRoom)(nil),                   // 247: tertulia.v1.KeptRoom
+	(*NewMailboxLinkRequest)(nil),      // 248: tertulia.v1.NewMailboxLinkRequest
+	(*NewMailboxLinkResponse)(nil),     // 249: tertulia.v1.NewMailboxLinkResponse
+	(*ListMailboxLinksRequest)(nil),    // 250: tertulia.v1.ListMailboxLinksRequest
+	(*ListMailboxLinksResponse)(nil),   // 251: tertulia.v1.ListMailboxLinksResponse
+	(*RevokeMailboxLinkRequest)(nil),   // 252: tertulia.v1.RevokeMailboxLinkRequest
+	(*RevokeMailboxLinkResponse)(nil),  // 253: tertulia.v1.RevokeMailboxLinkResponse
+	(*SetMailboxLimitsRequest)(nil),    // 254: tertulia.v1.SetMailboxLimitsRequest
+	(*SetMailboxLimitsResponse)(nil),   // 255: tertulia.v1.SetMailboxLimitsResponse
+	(*DropKeptRoomRequest)(nil),        // 256: tertulia.v1.DropKeptRoomRequest
+	(*DropKeptRoomResponse)(nil),       // 257: tertulia.v1.DropKeptRoomResponse
+	nil,                                // 258: tertulia.v1.Workspace.DraftsEntry
+	nil,                                // 259: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 260: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 261: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 262: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
@@ -18569,7 +18841,7 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	25,  // 4: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	4,   // 5: tertulia.v1.Message.file:type_name -> tertulia.v1.File
 	41,  // 6: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
-	224, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
+	229, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
 	3,   // 8: tertulia.v1.Message.link_preview:type_name -> tertulia.v1.LinkPreview
 	15,  // 9: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
 	16,  // 10: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
@@ -18589,11 +18861,11 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	40,  // 24: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
 	40,  // 25: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
 	41,  // 26: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	230, // 27: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
-	206, // 28: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
+	235, // 27: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	211, // 28: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
 	31,  // 29: tertulia.v1.RoomInfo.offers:type_name -> tertulia.v1.Offer
 	30,  // 30: tertulia.v1.ContinueRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	253, // 31: tertulia.v1.Workspace.drafts:type_name -> tertulia.v1.Workspace.DraftsEntry
+	258, // 31: tertulia.v1.Workspace.drafts:type_name -> tertulia.v1.Workspace.DraftsEntry
 	36,  // 32: tertulia.v1.Workspace.folders:type_name -> tertulia.v1.RoomFolder
 	35,  // 33: tertulia.v1.SyncWorkspaceRequest.base:type_name -> tertulia.v1.Workspace
 	35,  // 34: tertulia.v1.SyncWorkspaceRequest.edited:type_name -> tertulia.v1.Workspace
@@ -18601,13 +18873,13 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	30,  // 36: tertulia.v1.FollowRoomResponse.room:type_name -> tertulia.v1.RoomInfo
 	41,  // 37: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
 	41,  // 38: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	254, // 39: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	259, // 39: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
 	50,  // 40: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
 	45,  // 41: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
 	46,  // 42: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	255, // 43: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	217, // 44: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	223, // 45: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	260, // 43: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	222, // 44: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	228, // 45: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
 	3,   // 46: tertulia.v1.SendMessageRequest.link_preview:type_name -> tertulia.v1.LinkPreview
 	54,  // 47: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
 	60,  // 48: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
@@ -18642,257 +18914,264 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	30,  // 77: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
 	30,  // 78: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
 	147, // 79: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	152, // 80: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	161, // 81: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	161, // 82: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	48,  // 83: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	51,  // 84: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	256, // 85: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	49,  // 86: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	170, // 87: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	241, // 88: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
-	30,  // 89: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	48,  // 90: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	187, // 91: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	41,  // 92: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	170, // 93: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	257, // 94: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	2,   // 95: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 96: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 97: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	30,  // 98: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	28,  // 99: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	199, // 100: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
-	41,  // 101: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	198, // 102: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	198, // 103: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	218, // 104: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
-	41,  // 105: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
-	218, // 106: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
-	221, // 107: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
-	222, // 108: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
-	41,  // 109: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
-	221, // 110: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
-	221, // 111: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
-	41,  // 112: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
-	218, // 113: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
-	217, // 114: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	41,  // 115: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	225, // 116: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	41,  // 117: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	41,  // 118: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	219, // 119: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
-	220, // 120: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
-	41,  // 121: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	41,  // 122: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	224, // 123: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	230, // 124: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	230, // 125: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	240, // 126: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	242, // 127: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	240, // 128: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	239, // 129: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	239, // 130: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	240, // 131: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	52,  // 132: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	54,  // 133: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	56,  // 134: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	5,   // 135: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	7,   // 136: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	9,   // 137: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	23,  // 138: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	62,  // 139: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	66,  // 140: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	68,  // 141: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	70,  // 142: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	72,  // 143: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	75,  // 144: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	93,  // 145: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	105, // 146: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	95,  // 147: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	103, // 148: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	97,  // 149: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	99,  // 150: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	101, // 151: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	107, // 152: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	109, // 153: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	111, // 154: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	113, // 155: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	115, // 156: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	11,  // 157: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	13,  // 158: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	19,  // 159: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	21,  // 160: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	117, // 161: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	119, // 162: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	121, // 163: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	123, // 164: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	125, // 165: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	127, // 166: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	141, // 167: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	143, // 168: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	145, // 169: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	148, // 170: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	150, // 171: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	153, // 172: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	155, // 173: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	157, // 174: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	159, // 175: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	162, // 176: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	164, // 177: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	166, // 178: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	168, // 179: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	171, // 180: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	173, // 181: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	175, // 182: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	177, // 183: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	179, // 184: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	181, // 185: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	183, // 186: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	185, // 187: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	188, // 188: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	82,  // 189: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	78,  // 190: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	80,  // 191: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	84,  // 192: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	86,  // 193: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	88,  // 194: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	91,  // 195: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	196, // 196: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	190, // 197: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	192, // 198: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	194, // 199: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	200, // 200: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	202, // 201: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	204, // 202: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	215, // 203: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	207, // 204: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
-	211, // 205: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
-	213, // 206: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
-	209, // 207: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
-	58,  // 208: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
-	133, // 209: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
-	139, // 210: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
-	32,  // 211: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
-	34,  // 212: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
-	37,  // 213: tertulia.v1.ExtendedService.SyncWorkspace:input_type -> tertulia.v1.SyncWorkspaceRequest
-	135, // 214: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
-	137, // 215: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
-	129, // 216: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
-	131, // 217: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
-	226, // 218: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	228, // 219: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	231, // 220: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	233, // 221: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	235, // 222: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	237, // 223: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	243, // 224: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	245, // 225: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	247, // 226: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	249, // 227: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	251, // 228: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	53,  // 229: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	55,  // 230: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	57,  // 231: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	6,   // 232: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	8,   // 233: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	10,  // 234: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	24,  // 235: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	65,  // 236: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	67,  // 237: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	69,  // 238: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	71,  // 239: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	74,  // 240: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	76,  // 241: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	94,  // 242: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	106, // 243: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	96,  // 244: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	104, // 245: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	98,  // 246: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	100, // 247: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	102, // 248: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	108, // 249: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	110, // 250: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	112, // 251: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	114, // 252: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	116, // 253: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	12,  // 254: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	14,  // 255: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	20,  // 256: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	22,  // 257: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	118, // 258: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	120, // 259: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	122, // 260: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	124, // 261: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	126, // 262: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	128, // 263: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	142, // 264: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	144, // 265: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	146, // 266: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	149, // 267: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	151, // 268: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	154, // 269: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	156, // 270: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	158, // 271: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	160, // 272: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	163, // 273: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	165, // 274: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	167, // 275: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	169, // 276: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	172, // 277: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	174, // 278: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	176, // 279: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	178, // 280: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	180, // 281: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	182, // 282: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	184, // 283: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	186, // 284: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	189, // 285: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	83,  // 286: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	79,  // 287: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	81,  // 288: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	85,  // 289: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	87,  // 290: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	89,  // 291: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	92,  // 292: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	197, // 293: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	191, // 294: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	193, // 295: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	195, // 296: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	201, // 297: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	203, // 298: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	205, // 299: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	216, // 300: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	208, // 301: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
-	212, // 302: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
-	214, // 303: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
-	210, // 304: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
-	59,  // 305: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
-	134, // 306: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
-	140, // 307: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
-	33,  // 308: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
-	39,  // 309: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
-	38,  // 310: tertulia.v1.ExtendedService.SyncWorkspace:output_type -> tertulia.v1.SyncWorkspaceResponse
-	136, // 311: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
-	138, // 312: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
-	130, // 313: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
-	132, // 314: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
-	227, // 315: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	229, // 316: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	232, // 317: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	234, // 318: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	236, // 319: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	238, // 320: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	244, // 321: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	246, // 322: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	248, // 323: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	250, // 324: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	252, // 325: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	229, // [229:326] is the sub-list for method output_type
-	132, // [132:229] is the sub-list for method input_type
-	132, // [132:132] is the sub-list for extension type_name
-	132, // [132:132] is the sub-list for extension extendee
-	0,   // [0:132] is the sub-list for field type_name
+	29,  // 80: tertulia.v1.Device.groups:type_name -> tertulia.v1.Progress
+	153, // 81: tertulia.v1.LinkCandidatesResponse.candidates:type_name -> tertulia.v1.LinkCandidate
+	153, // 82: tertulia.v1.ConfirmLinkRequest.candidate:type_name -> tertulia.v1.LinkCandidate
+	152, // 83: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	166, // 84: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	166, // 85: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	48,  // 86: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	51,  // 87: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	261, // 88: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	49,  // 89: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	175, // 90: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	246, // 91: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	30,  // 92: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	48,  // 93: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	192, // 94: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	41,  // 95: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	175, // 96: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	262, // 97: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	2,   // 98: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 99: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 100: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	30,  // 101: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	28,  // 102: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	204, // 103: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	41,  // 104: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	203, // 105: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	203, // 106: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	223, // 107: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
+	41,  // 108: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
+	223, // 109: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
+	226, // 110: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
+	227, // 111: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
+	41,  // 112: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
+	226, // 113: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
+	226, // 114: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
+	41,  // 115: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
+	223, // 116: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
+	222, // 117: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	41,  // 118: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	230, // 119: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	41,  // 120: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	41,  // 121: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	224, // 122: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
+	225, // 123: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
+	41,  // 124: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	41,  // 125: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	229, // 126: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	235, // 127: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	235, // 128: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	245, // 129: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	247, // 130: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	245, // 131: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	244, // 132: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	244, // 133: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	245, // 134: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	52,  // 135: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	54,  // 136: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	56,  // 137: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	5,   // 138: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	7,   // 139: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	9,   // 140: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	23,  // 141: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	62,  // 142: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	66,  // 143: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	68,  // 144: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	70,  // 145: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	72,  // 146: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	75,  // 147: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	93,  // 148: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	105, // 149: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	95,  // 150: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	103, // 151: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	97,  // 152: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	99,  // 153: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	101, // 154: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	107, // 155: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	109, // 156: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	111, // 157: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	113, // 158: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	115, // 159: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	11,  // 160: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	13,  // 161: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	19,  // 162: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	21,  // 163: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	117, // 164: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	119, // 165: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	121, // 166: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	123, // 167: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	125, // 168: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	127, // 169: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	141, // 170: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	143, // 171: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	145, // 172: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	148, // 173: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	150, // 174: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	158, // 175: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	160, // 176: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	162, // 177: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	164, // 178: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	167, // 179: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	169, // 180: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	171, // 181: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	173, // 182: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	176, // 183: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	178, // 184: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	180, // 185: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	182, // 186: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	184, // 187: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	186, // 188: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	188, // 189: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	190, // 190: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	193, // 191: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	82,  // 192: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	78,  // 193: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	80,  // 194: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	84,  // 195: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	86,  // 196: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	88,  // 197: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	91,  // 198: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	201, // 199: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	195, // 200: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	197, // 201: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	199, // 202: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	205, // 203: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	207, // 204: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	209, // 205: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	220, // 206: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	212, // 207: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	216, // 208: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	218, // 209: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	214, // 210: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
+	58,  // 211: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
+	133, // 212: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
+	139, // 213: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
+	32,  // 214: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
+	34,  // 215: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
+	37,  // 216: tertulia.v1.ExtendedService.SyncWorkspace:input_type -> tertulia.v1.SyncWorkspaceRequest
+	154, // 217: tertulia.v1.ExtendedService.LinkCandidates:input_type -> tertulia.v1.LinkCandidatesRequest
+	156, // 218: tertulia.v1.ExtendedService.ConfirmLink:input_type -> tertulia.v1.ConfirmLinkRequest
+	135, // 219: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
+	137, // 220: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
+	129, // 221: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
+	131, // 222: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
+	231, // 223: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	233, // 224: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	236, // 225: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	238, // 226: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	240, // 227: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	242, // 228: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	248, // 229: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	250, // 230: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	252, // 231: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	254, // 232: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	256, // 233: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	53,  // 234: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	55,  // 235: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	57,  // 236: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	6,   // 237: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	8,   // 238: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	10,  // 239: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	24,  // 240: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	65,  // 241: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	67,  // 242: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	69,  // 243: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	71,  // 244: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	74,  // 245: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	76,  // 246: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	94,  // 247: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	106, // 248: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	96,  // 249: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	104, // 250: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	98,  // 251: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	100, // 252: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	102, // 253: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	108, // 254: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	110, // 255: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	112, // 256: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	114, // 257: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	116, // 258: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	12,  // 259: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	14,  // 260: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	20,  // 261: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	22,  // 262: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	118, // 263: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	120, // 264: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	122, // 265: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	124, // 266: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	126, // 267: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	128, // 268: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	142, // 269: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	144, // 270: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	146, // 271: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	149, // 272: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	151, // 273: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	159, // 274: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	161, // 275: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	163, // 276: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	165, // 277: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	168, // 278: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	170, // 279: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	172, // 280: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	174, // 281: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	177, // 282: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	179, // 283: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	181, // 284: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	183, // 285: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	185, // 286: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	187, // 287: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	189, // 288: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	191, // 289: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	194, // 290: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	83,  // 291: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	79,  // 292: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	81,  // 293: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	85,  // 294: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	87,  // 295: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	89,  // 296: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	92,  // 297: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	202, // 298: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	196, // 299: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	198, // 300: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	200, // 301: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	206, // 302: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	208, // 303: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	210, // 304: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	221, // 305: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	213, // 306: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	217, // 307: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	219, // 308: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	215, // 309: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
+	59,  // 310: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
+	134, // 311: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
+	140, // 312: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
+	33,  // 313: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
+	39,  // 314: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
+	38,  // 315: tertulia.v1.ExtendedService.SyncWorkspace:output_type -> tertulia.v1.SyncWorkspaceResponse
+	155, // 316: tertulia.v1.ExtendedService.LinkCandidates:output_type -> tertulia.v1.LinkCandidatesResponse
+	157, // 317: tertulia.v1.ExtendedService.ConfirmLink:output_type -> tertulia.v1.ConfirmLinkResponse
+	136, // 318: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
+	138, // 319: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
+	130, // 320: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
+	132, // 321: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
+	232, // 322: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	234, // 323: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	237, // 324: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	239, // 325: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	241, // 326: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	243, // 327: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	249, // 328: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	251, // 329: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	253, // 330: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	255, // 331: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	257, // 332: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	234, // [234:333] is the sub-list for method output_type
+	135, // [135:234] is the sub-list for method input_type
+	135, // [135:135] is the sub-list for extension type_name
+	135, // [135:135] is the sub-list for extension extendee
+	0,   // [0:135] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -18908,14 +19187,14 @@ func file_tertulia_v1_tertulia_proto_init() {
 		(*MessagesResponse_CaughtUp)(nil),
 		(*MessagesResponse_Reader)(nil),
 	}
-	file_tertulia_v1_tertulia_proto_msgTypes[188].OneofWrappers = []any{}
+	file_tertulia_v1_tertulia_proto_msgTypes[193].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   258,
+			NumMessages:   263,
 			NumExtensions: 0,
 			NumServices:   12,
 		},

@@ -26,7 +26,7 @@ func devicesCommand(env command.Env) *cobra.Command {
 		}
 		return printAll(env, flags.json, devices, deviceWords, deviceLines)
 	})
-	cmd.AddCommand(deviceLinkCommand(env), deviceJoinCommand(env), deviceRemoveCommand(env))
+	cmd.AddCommand(deviceLinkCommand(env), deviceJoinCommand(env), deviceCompareCommand(env), deviceRemoveCommand(env))
 	return cmd
 }
 
@@ -71,15 +71,18 @@ func deviceJoinCommand(env command.Env) *cobra.Command {
 		if err := c.LinkDevice(ctx, code); err != nil {
 			return err
 		}
-		view, err := c.View(ctx)
-		if err == nil {
-			env.Tell(
-				"This device is now linked to "+terminal.Escape(view.Username)+". "+
-					"Keep both devices running until the rooms have synced.", "")
-		}
-		return err
+		return tellLinked(ctx, env, c)
 	})
 	return cmd
+}
+
+func tellLinked(ctx context.Context, env command.Env, c *client.Client) error {
+	view, err := c.View(ctx)
+	if err == nil {
+		env.Tell("This device is now linked to "+terminal.Escape(view.Username)+". "+
+			"Keep both devices running until the rooms have synced.", "To see the progress: tertulia devices")
+	}
+	return err
 }
 
 func deviceRemoveCommand(env command.Env) *cobra.Command {
@@ -109,6 +112,9 @@ func deviceWords(d chat.Device) string {
 	}
 	if !d.Linked.IsZero() {
 		state += ", linked on " + zone.Local(d.Linked).Format(time.DateOnly)
+	}
+	if !d.Linked.IsZero() && d.Groups.Have < d.Groups.Want {
+		state += fmt.Sprintf(", groups so far: %d of %d", d.Groups.Have, d.Groups.Want)
 	}
 	return fmt.Sprintf("%-18s %s", terminal.Escape(d.Name), state)
 }

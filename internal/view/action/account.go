@@ -89,15 +89,25 @@ func (s Set) Device(device chat.Device) Action {
 		Icon:  IconComputer,
 	}
 	if device.Self {
+		a.Below += s.groupsText(device)
 		return a
 	}
 	now := s.Now()
 	linked := s.Lang.Time(device.Linked.In(now.Location()), now)
 	a.Below = s.presence(device.Online) + " · " + s.Lang.Tr(phrase.DeviceSince, locale.Args{"When": linked})
+	a.Below += s.groupsText(device)
 	title := s.Lang.Tr(phrase.DeviceRemove, named(device.Name))
 	remove := func(ctx context.Context) error { return s.Node.RemoveDevice(ctx, device.PeerID) }
 	a.Dialog = s.confirm(title, s.Lang.Tr(phrase.DeviceRemoveSure), phrase.Remove, remove)
 	return a
+}
+
+// groupsText returns the suffix for a linked device that lacks some of the reader's groups, or "".
+func (s Set) groupsText(device chat.Device) string {
+	if device.Linked.IsZero() || device.Groups.Have >= device.Groups.Want {
+		return ""
+	}
+	return " · " + s.Lang.Tr(phrase.DeviceGroups, locale.Args{"Have": device.Groups.Have, "Want": device.Groups.Want})
 }
 
 func (s Set) presence(online bool) string {

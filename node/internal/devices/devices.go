@@ -59,6 +59,9 @@ type Devices struct {
 	Code linkCode
 
 	linking atomic.Pointer[invite.Device] // the code with which this device is asking to be linked, or nil
+
+	searching longlock.Mutex // held during a search for issuers, so that there is one exchange with each
+	issuers   issuers
 }
 
 // node applies locally the settings that the person changed on another device.
@@ -91,6 +94,10 @@ type linkCode struct {
 	secret  string
 	Expires time.Time
 	usedBy  ordering.DeviceKey // this device may reuse the code, in case the reply was lost
+
+	text     string        // the code as the user gets it
+	requests []linkRequest // of the new computers on the local network
+	started  int           // counts the requests, including those that were replaced
 }
 
 // Removed reports whether the person has removed this device, and it has joined nothing since.
@@ -160,9 +167,27 @@ func (ds *Devices) Devices(context.Context) ([]chat.Device, error) {
 			Self:   self,
 			Online: self || !ds.host.Connections.Silent(d.Key),
 			Linked: d.Since,
+			Groups: ds.groupsAt(d.Key),
 		}
 	}
 	return list, nil
+}
+
+// groupsAt counts the person's groups, and those that d has fetched. A device names its owner in a room once it has the history.
+func (ds *Devices) groupsAt(d ordering.DeviceKey) (groups chat.Progress) {
+	for _, r := range ds.rooms.All() {
+		v := r.View()
+		isCurrent := isStaying(v) || v.Room.State == chat.Joining && !v.Leaving
+		if !isCurrent || v.Private() || v.IsContinued() || r.IsArchive() {
+			continue
+		}
+		groups.Want++
+		_, hasJoined := v.Authors.Owner(d)
+		if v.Room.State == chat.Joined && (d == ds.host.Device || hasJoined && v.Member[d]) {
+			groups.Have++
+		}
+	}
+	return groups
 }
 
 // LinkCode returns a code that links one new device to the person. It is valid for chat.LinkCodeLife.
@@ -198,7 +223,7 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 	}
 	ds.Mu.Lock()
 	defer ds.Mu.Unlock()
-	ds.Code = linkCode{secret: code.Secret, Expires: code.Expires}
+	ds.Code = linkCode{secret: code.Secret, Expires: code.Expires, text: code.String()}
 	ds.host.Notify(chat.Changes{Node: true}) // the result of Channels has changed
 	return code.String(), nil
 }

@@ -90,7 +90,9 @@ func (d *Dialogs) showLinkCode(list *kit.Sheet) {
 			list.Fail(err)
 			return
 		}
-		s, before := d.Show(made.Dialog), chat.MaxDevices
+		candidates := d.newCandidateList(false)
+		s, before := d.ShowWith(made.Dialog, candidates.Root), chat.MaxDevices
+		candidates.follow(s)
 		d.followDevices(s, func(devices []chat.Device) {
 			if len(devices) > before {
 				s.Hide()
@@ -147,10 +149,12 @@ func (d *Dialogs) AskLinkCode() {
 	}
 	code.OnChanged, code.OnSubmitted = func(text string) { check(text) }, func(string) { submit() }
 	field := kit.FormField(codeField.Label, code, nil, remark)
-	body := kit.Column(6, kit.Small(form.Text), field, question.Root)
+	candidates := d.newCandidateList(true)
+	body := kit.Column(6, kit.Small(form.Text), candidates.Root, field, question.Root)
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Cancel), form.Submit.Label, body, submit)
 	remark.OnSize, s.First = s.Fit, code
 	s.Show()
+	candidates.follow(s)
 }
 
 // Dialogs opens the dialogs about the user's profile, the local data and the program. Callers must not open a

@@ -107,7 +107,14 @@ func (d *Host) Row(s *kit.Sheet, a action.Action) *kit.Row {
 func (d *Host) Show(dialog *action.Dialog) *kit.Sheet { return d.ShowThen(dialog, func() {}) }
 
 // ShowThen is like Show, and calls then after an action of the dialog has succeeded.
-func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
+func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet { return d.show(dialog, then) }
+
+// ShowWith is like Show, and puts extra below the dialog's texts.
+func (d *Host) ShowWith(dialog *action.Dialog, extra fyne.CanvasObject) *kit.Sheet {
+	return d.show(dialog, func() {}, extra)
+}
+
+func (d *Host) show(dialog *action.Dialog, then func(), extra ...fyne.CanvasObject) *kit.Sheet {
 	var s *kit.Sheet
 	fields := &form{win: d.Win, values: action.Values{}, fit: func() {}, changed: func() {}}
 	run := func(a action.Action) {
@@ -123,6 +130,7 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 		})
 	}
 	body := dialogBody(dialog)
+	body.Objects = append(body.Objects, extra...)
 	fields.add(body, dialog)
 	for _, a := range dialog.Items {
 		body.Add(kit.NewRow(RowWords(a), func() {

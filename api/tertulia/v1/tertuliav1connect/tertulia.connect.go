@@ -255,6 +255,12 @@ const (
 	// ExtendedServiceSyncWorkspaceProcedure is the fully-qualified name of the ExtendedService's
 	// SyncWorkspace RPC.
 	ExtendedServiceSyncWorkspaceProcedure = "/tertulia.v1.ExtendedService/SyncWorkspace"
+	// ExtendedServiceLinkCandidatesProcedure is the fully-qualified name of the ExtendedService's
+	// LinkCandidates RPC.
+	ExtendedServiceLinkCandidatesProcedure = "/tertulia.v1.ExtendedService/LinkCandidates"
+	// ExtendedServiceConfirmLinkProcedure is the fully-qualified name of the ExtendedService's
+	// ConfirmLink RPC.
+	ExtendedServiceConfirmLinkProcedure = "/tertulia.v1.ExtendedService/ConfirmLink"
 	// InternetServiceSetInternetProcedure is the fully-qualified name of the InternetService's
 	// SetInternet RPC.
 	InternetServiceSetInternetProcedure = "/tertulia.v1.InternetService/SetInternet"
@@ -2840,6 +2846,12 @@ type ExtendedServiceClient interface {
 	// SyncWorkspace records how a client has changed its drafts and folders, and returns them merged with those of the person's
 	// linked devices. A node without linked devices stores nothing, and returns what it was given. Repeating a call does no harm.
 	SyncWorkspace(context.Context, *connect.Request[v1.SyncWorkspaceRequest]) (*connect.Response[v1.SyncWorkspaceResponse], error)
+	// LinkCandidates lists the computers on the local network with which this one can be linked. The computer that has the rooms
+	// must have an unused LinkCode. Call it repeatedly on both.
+	LinkCandidates(context.Context, *connect.Request[v1.LinkCandidatesRequest]) (*connect.Response[v1.LinkCandidatesResponse], error)
+	// ConfirmLink states that the user's other computer shows the number of a candidate. On the new computer, it waits until the
+	// other one has confirmed too, and then acts like LinkDevice.
+	ConfirmLink(context.Context, *connect.Request[v1.ConfirmLinkRequest]) (*connect.Response[v1.ConfirmLinkResponse], error)
 }
 
 // NewExtendedServiceClient constructs a client for the tertulia.v1.ExtendedService service. By
@@ -2871,14 +2883,28 @@ func NewExtendedServiceClient(httpClient connect.HTTPClient, baseURL string, opt
 			connect.WithSchema(extendedServiceMethods.ByName("SyncWorkspace")),
 			connect.WithClientOptions(opts...),
 		),
+		linkCandidates: connect.NewClient[v1.LinkCandidatesRequest, v1.LinkCandidatesResponse](
+			httpClient,
+			baseURL+ExtendedServiceLinkCandidatesProcedure,
+			connect.WithSchema(extendedServiceMethods.ByName("LinkCandidates")),
+			connect.WithClientOptions(opts...),
+		),
+		confirmLink: connect.NewClient[v1.ConfirmLinkRequest, v1.ConfirmLinkResponse](
+			httpClient,
+			baseURL+ExtendedServiceConfirmLinkProcedure,
+			connect.WithSchema(extendedServiceMethods.ByName("ConfirmLink")),
+			connect.WithClientOptions(opts...),
+		),
 	}
 }
 
 // extendedServiceClient implements ExtendedServiceClient.
 type extendedServiceClient struct {
-	continueRoom  *connect.Client[v1.ContinueRoomRequest, v1.ContinueRoomResponse]
-	followRoom    *connect.Client[v1.FollowRoomRequest, v1.FollowRoomResponse]
-	syncWorkspace *connect.Client[v1.SyncWorkspaceRequest, v1.SyncWorkspaceResponse]
+	continueRoom   *connect.Client[v1.ContinueRoomRequest, v1.ContinueRoomResponse]
+	followRoom     *connect.Client[v1.FollowRoomRequest, v1.FollowRoomResponse]
+	syncWorkspace  *connect.Client[v1.SyncWorkspaceRequest, v1.SyncWorkspaceResponse]
+	linkCandidates *connect.Client[v1.LinkCandidatesRequest, v1.LinkCandidatesResponse]
+	confirmLink    *connect.Client[v1.ConfirmLinkRequest, v1.ConfirmLinkResponse]
 }
 
 // ContinueRoom calls tertulia.v1.ExtendedService.ContinueRoom.
@@ -2896,6 +2922,16 @@ func (c *extendedServiceClient) SyncWorkspace(ctx context.Context, req *connect.
 	return c.syncWorkspace.CallUnary(ctx, req)
 }
 
+// LinkCandidates calls tertulia.v1.ExtendedService.LinkCandidates.
+func (c *extendedServiceClient) LinkCandidates(ctx context.Context, req *connect.Request[v1.LinkCandidatesRequest]) (*connect.Response[v1.LinkCandidatesResponse], error) {
+	return c.linkCandidates.CallUnary(ctx, req)
+}
+
+// ConfirmLink calls tertulia.v1.ExtendedService.ConfirmLink.
+func (c *extendedServiceClient) ConfirmLink(ctx context.Context, req *connect.Request[v1.ConfirmLinkRequest]) (*connect.Response[v1.ConfirmLinkResponse], error) {
+	return c.confirmLink.CallUnary(ctx, req)
+}
+
 // ExtendedServiceHandler is an implementation of the tertulia.v1.ExtendedService service.
 type ExtendedServiceHandler interface {
 	// ContinueRoom creates a successor of a group, offers it to the members, and follows it. Any member may call it.
@@ -2905,6 +2941,12 @@ type ExtendedServiceHandler interface {
 	// SyncWorkspace records how a client has changed its drafts and folders, and returns them merged with those of the person's
 	// linked devices. A node without linked devices stores nothing, and returns what it was given. Repeating a call does no harm.
 	SyncWorkspace(context.Context, *connect.Request[v1.SyncWorkspaceRequest]) (*connect.Response[v1.SyncWorkspaceResponse], error)
+	// LinkCandidates lists the computers on the local network with which this one can be linked. The computer that has the rooms
+	// must have an unused LinkCode. Call it repeatedly on both.
+	LinkCandidates(context.Context, *connect.Request[v1.LinkCandidatesRequest]) (*connect.Response[v1.LinkCandidatesResponse], error)
+	// ConfirmLink states that the user's other computer shows the number of a candidate. On the new computer, it waits until the
+	// other one has confirmed too, and then acts like LinkDevice.
+	ConfirmLink(context.Context, *connect.Request[v1.ConfirmLinkRequest]) (*connect.Response[v1.ConfirmLinkResponse], error)
 }
 
 // NewExtendedServiceHandler builds an HTTP handler from the service implementation. It returns the
@@ -2932,6 +2974,18 @@ func NewExtendedServiceHandler(svc ExtendedServiceHandler, opts ...connect.Handl
 		connect.WithSchema(extendedServiceMethods.ByName("SyncWorkspace")),
 		connect.WithHandlerOptions(opts...),
 	)
+	extendedServiceLinkCandidatesHandler := connect.NewUnaryHandler(
+		ExtendedServiceLinkCandidatesProcedure,
+		svc.LinkCandidates,
+		connect.WithSchema(extendedServiceMethods.ByName("LinkCandidates")),
+		connect.WithHandlerOptions(opts...),
+	)
+	extendedServiceConfirmLinkHandler := connect.NewUnaryHandler(
+		ExtendedServiceConfirmLinkProcedure,
+		svc.ConfirmLink,
+		connect.WithSchema(extendedServiceMethods.ByName("ConfirmLink")),
+		connect.WithHandlerOptions(opts...),
+	)
 	return "/tertulia.v1.ExtendedService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case ExtendedServiceContinueRoomProcedure:
@@ -2940,6 +2994,10 @@ func NewExtendedServiceHandler(svc ExtendedServiceHandler, opts ...connect.Handl
 			extendedServiceFollowRoomHandler.ServeHTTP(w, r)
 		case ExtendedServiceSyncWorkspaceProcedure:
 			extendedServiceSyncWorkspaceHandler.ServeHTTP(w, r)
+		case ExtendedServiceLinkCandidatesProcedure:
+			extendedServiceLinkCandidatesHandler.ServeHTTP(w, r)
+		case ExtendedServiceConfirmLinkProcedure:
+			extendedServiceConfirmLinkHandler.ServeHTTP(w, r)
 		default:
 			http.NotFound(w, r)
 		}
@@ -2959,6 +3017,14 @@ func (UnimplementedExtendedServiceHandler) FollowRoom(context.Context, *connect.
 
 func (UnimplementedExtendedServiceHandler) SyncWorkspace(context.Context, *connect.Request[v1.SyncWorkspaceRequest]) (*connect.Response[v1.SyncWorkspaceResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.SyncWorkspace is not implemented"))
+}
+
+func (UnimplementedExtendedServiceHandler) LinkCandidates(context.Context, *connect.Request[v1.LinkCandidatesRequest]) (*connect.Response[v1.LinkCandidatesResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.LinkCandidates is not implemented"))
+}
+
+func (UnimplementedExtendedServiceHandler) ConfirmLink(context.Context, *connect.Request[v1.ConfirmLinkRequest]) (*connect.Response[v1.ConfirmLinkResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.ConfirmLink is not implemented"))
 }
 
 // InternetServiceClient is a client for the tertulia.v1.InternetService service.
