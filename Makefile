@@ -51,7 +51,7 @@ SHORT_E2E := ThreeHundredMessages|NothingSentIsLost|KilledClientResends|LockedDa
 MAIN_E2E := $(shell echo FirstRunJoins WindowSupportsEverydayUse APhoneScansTheCode LeaderFailureUnderLoad LamportAllWriteAtOnce \
 	ChangesMadeWhileDisconnected AFileArrivesByteForByte AnAdministratorLetsNewcomersIn DataAndPeersOfEvery TwoHomesMeetByALink | tr ' ' '|')
 
-.PHONY: help run three quick check nightly compat cross test race e2e sim weeks rotas weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
+.PHONY: help run three quick check nightly compat cross test race e2e sim weeks rotas years weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests short-e2e unit-tests pure-tests sim-tests newest-compat long-tests long-weeks main-e2e other-e2e race-build long-race cross-vet \
 	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare profile compare-jami transfer classroom rest phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
 
@@ -143,6 +143,7 @@ nightly: build ## all tests at full size and end to end, every release, the race
 long-weeks:
 	@$(MAKE) weeks N=500
 	@$(MAKE) rotas
+	@$(MAKE) years
 
 long-tests:
 	TEST_LONG=1 $(UNIT) -timeout 1h $$(.ci/list long)
@@ -219,6 +220,11 @@ rotas: SHIFTS = 4
 rotas: ## stories with at most two computers on: all small ones of up to SHIFTS (4) shifts, and N (100) long ones from SEED
 	@mkdir -p bin
 	$(WEEKS) -run 'Test(Small|Long)Rotas$$' -shifts $(SHIFTS) -seeds $(N) -from $(SEED)
+
+years: N = 100
+years: ## N (100) stories from SEED in which computers are replaced, lost, copied and carried around
+	@mkdir -p bin
+	$(WEEKS) -run 'TestYears$$' -seeds $(N) -from $(SEED)
 
 weeks-mutants: ## check that the simulated weeks notice deliberate bugs in the node
 	@mkdir -p bin

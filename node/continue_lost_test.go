@@ -128,3 +128,19 @@ func TestTakingBackAnOfferKeepsTheRoomOnLinkedDevicesAndForPhones(t *testing.T) 
 		}
 	})
 }
+
+func TestOfferThatArrivesTogetherWithANewRoomKeyIsShown(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		switchOff(bob)
+		noError(t, ana.RemoveMember(t.Context(), lobby, "Cid"))
+		switchOff(cid)
+		ana.tell("with the new key")
+		ana.continues()
+		switchOn(bob)
+		bob.withText("with the new key")
+		bob.follows()
+	})
+}

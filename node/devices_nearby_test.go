@@ -59,6 +59,7 @@ func TestDeviceListShowsHowManyGroupsANewDeviceHas(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T) {
 		desk := acquainted(t, "Ana")[0]
 		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
 		switchOff(laptop)
 		desk.create("choir")
 		progress := func() chat.Progress { return must(desk.Devices(t.Context()))(t)[1].Groups }

@@ -49,6 +49,7 @@ type lines struct {
 	renames              renames
 	description, picture profileField
 	offers               []roomview.Offer
+	offerAwaitsKey       bool
 	followed             []ordering.RoomID
 	changedFrom          string // earliest position changed since readers were last notified
 	Wanted               map[ordering.KeyID]*KeyRetry
@@ -158,9 +159,7 @@ func (ls *lines) store(ctx context.Context, w *storage.Write) error {
 		}
 	}
 	if changesOffers(w) {
-		if err := ls.loadOffers(ctx); err != nil {
-			ls.Log.Warn("could not read the offers to continue the room", "err", err)
-		}
+		ls.reloadOffers(ctx)
 	}
 	ls.notePortraits(w)
 	if err := ls.replaceVoidPortraits(ctx); err != nil { // the next commit tries again
@@ -344,6 +343,9 @@ func (ls *lines) AddKey(k ordering.RoomKey) {
 	ls.keys.Ring.Add(k)
 	ls.decryptWaiting(k.ID())
 	ls.decryptWaiting(k.ID().Short())
+	if ls.offerAwaitsKey {
+		ls.reloadOffers(ls.state.ctx)
+	}
 }
 
 // decryptWaiting decrypts the stored entries that were waiting for the key id, which is now available.

@@ -3,11 +3,13 @@ package replica
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"slices"
 
 	"tertulia/chat"
 	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomkey"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -32,6 +34,7 @@ func (ls *lines) loadOffers(ctx context.Context) error {
 		return err
 	}
 	var offers []roomview.Offer
+	ls.offerAwaitsKey = false
 	seen := make(map[ordering.DeviceKey]bool)
 	for i := range rows {
 		row := &rows[i]
@@ -45,8 +48,9 @@ func (ls *lines) loadOffers(ctx context.Context) error {
 			return err
 		}
 		p, err := ls.keys.Ring.Read(e)
-		if err != nil {
-			continue // the line has lost its body
+		if err != nil { // the line has lost its body, or its key has come in the same commit
+			ls.offerAwaitsKey = ls.offerAwaitsKey || errors.Is(err, roomkey.ErrNoKey)
+			continue
 		}
 		if o, ok := roomview.ParseOffer(p.Text); ok && o.Successor != ls.ID {
 			o.By, o.Arrival = author, row.Arrival
@@ -59,6 +63,13 @@ func (ls *lines) loadOffers(ctx context.Context) error {
 	slices.Reverse(offers)
 	ls.offers = offers
 	return nil
+}
+
+// reloadOffers is like loadOffers, and logs an error.
+func (ls *lines) reloadOffers(ctx context.Context) {
+	if err := ls.loadOffers(ctx); err != nil {
+		ls.Log.Warn("could not read the offers to continue the room", "err", err)
+	}
 }
 
 func (ls *lines) followedKey() string { return host.SettingFollowed + ls.ID.String() }

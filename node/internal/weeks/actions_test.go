@@ -66,4 +66,12 @@ var actions = map[string]action{
 	"ballot":      {"ROOM", 0, nil, (*world).castBallot},
 	"adjourn":     {"ROOM", 0, nil, (*world).adjourn},
 	"change-roll": {"ROOM", 3, (*planner).inOwnGroup, (*world).changeRoll},
+
+	"found":   {"ORDER", 0, nil, (*world).found},
+	"meet":    {"PERSON", 0, nil, (*world).meet},
+	"replace": {"on|off", 0, nil, (*world).replace},
+	"lose":    {"FRIEND", 0, nil, (*world).lose},
+	"find":    {"", 0, nil, (*world).findStrayed},
+	"copy":    {"own|foreign", 0, nil, (*world).copyDisk},
+	"carry":   {"", 0, nil, (*world).carry},
 }

@@ -34,6 +34,7 @@ type device struct {
 	dataKey      datakey.Key
 	isCut        bool // the device is on the smaller side of a partition
 	backup       *savedBackup
+	place        string // the name of its local network, or ""
 
 	// These times are zero if the event has never happened.
 	ranUntil       time.Time
@@ -88,8 +89,11 @@ func (w *world) running(name string) *device {
 	return find(w.devices, func(d *device) bool { return d.name == name && d.node != nil })
 }
 
-// computers returns the running devices, except for the mailbox.
+// computers returns the running devices, except for the mailbox. The model does not cover those in a story of years.
 func (w *world) computers() []*device {
+	if w.years != nil {
+		return nil
+	}
 	return filter(w.devices, func(d *device) bool { return d.node != nil && d.name != mailboxName })
 }
 
@@ -146,6 +150,7 @@ func (w *world) boot(d *device, clockError time.Duration) {
 		Log:     w.logger(d),
 
 		InternetSeeds: []string{dhttest.Seed},
+		ConfirmCopy:   func(string) error { return nil },
 	}
 	n, err := node.Open(cfg.Simulated(sockets, wallclock.Clock{Offset: clockError}))
 	w.must(err)
@@ -191,6 +196,9 @@ func (w *world) plugIn(d *device) p2p.Sockets {
 	defer w.rewire()
 	if w.dht == nil {
 		d.host = w.network.NewHost()
+		if d.place != "" {
+			return localSockets{Sockets: d.host, network: d.place}
+		}
 		return d.host
 	}
 	home := w.network.NewHome(uint16(d.port), w.answerDHT)

@@ -116,7 +116,7 @@ func TestStoriesUseEveryAction(t *testing.T) {
 		used[step.verb] = true // no planner shares a link
 	}
 	for seed := range uint64(50) {
-		for _, step := range slices.Concat(plan(seed), planRota(seed), smallRotas(0)[0].story(1)) {
+		for _, step := range slices.Concat(plan(seed), planRota(seed), planYears(seed), smallRotas(0)[0].story(1)) {
 			used[step.verb] = true
 		}
 	}

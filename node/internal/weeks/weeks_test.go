@@ -21,7 +21,7 @@ import (
 )
 
 var (
-	firstSeed  = flag.Uint64("from", 1, "the first seed of TestWeeks and TestLongRotas")
+	firstSeed  = flag.Uint64("from", 1, "the first seed of TestWeeks, TestLongRotas and TestYears")
 	seedCount  = flag.Uint64("seeds", 2, "the number of seeds that each of those tests plays")
 	shiftCount = flag.Int("shifts", 0, "the number of shifts up to which TestSmallRotas plays all rotas; 0 plays a sample")
 	replays    = flag.Int("shorten", 100, "the number of replays to spend on shortening a story that fails")

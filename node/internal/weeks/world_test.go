@@ -37,6 +37,7 @@ type world struct {
 	played  int          // the number of steps that were started
 
 	model
+	years        *chronicle // replaces the model in a story of years
 	branchPoints []*branchPoint
 }
 
@@ -59,6 +60,10 @@ func (w *world) play(s story) {
 			w.trace("  skipped")
 		}
 		w.pass(time.Millisecond) // the model orders events by their time
+	}
+	if w.years != nil {
+		w.endYears()
+		return
 	}
 	// Every story ends with a reunion, and with another one after all timers and the limit of delivery have passed.
 	w.reunite()
