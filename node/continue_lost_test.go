@@ -144,3 +144,26 @@ func TestOfferThatArrivesTogetherWithANewRoomKeyIsShown(t *testing.T) {
 		bob.follows()
 	})
 }
+
+func TestRemovalThatAnOfferHasMissedIsRepeatedInTheSuccessor(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		switchOff(bob, cid)
+		noError(t, ana.RemoveMember(t.Context(), lobby, "Cid"))
+		switchOff(ana)
+		switchOn(bob)
+		bob.continues()
+		switchOn(ana)
+		ana.follows()
+		bob.until("the removed member is gone", func() bool { return bob.state(lobby).Members == 2 })
+
+		switchOn(cid)
+		cid.join(ana.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		if members := bob.state(lobby).Members; members != 3 {
+			t.Errorf("after a new invite, the successor has %d members", members)
+		}
+	})
+}

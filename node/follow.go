@@ -16,6 +16,7 @@ import (
 	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 )
 
 // This file follows a room to its successor, and keeps the two together (docs/protocol/continuing.md#following).
@@ -189,8 +190,8 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 	}
 }
 
-// tendSuccessors does what following leaves for later, until ctx is done. It moves phones and mailboxes to a successor once
-// this device is inside, and shows the earlier room again if the successor is lost.
+// tendSuccessors does what following leaves for later, until ctx is done. It moves phones, mailboxes and removals to a
+// successor once this device is inside, and shows the earlier room again if the successor is lost.
 func (n *Node) tendSuccessors(ctx context.Context) {
 	changes := n.host.Changes(ctx)
 	hasPhones := make(map[ordering.RoomID]bool) // the successors to which the phones have moved
@@ -206,9 +207,10 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 					err = old.SetFollowed(ctx, id, false)
 				case successor.View().Inside():
 					mailboxes.Announce(old, successor)
+					err = repeatRemovals(ctx, old, successor)
 					if !hasPhones[id] {
 						hasPhones[id] = true
-						err = n.phones.Move(ctx, old, successor)
+						err = errors.Join(err, n.phones.Move(ctx, old, successor))
 					}
 				}
 				if err != nil && ctx.Err() == nil {
@@ -217,6 +219,35 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 			}
 		}
 	}
+}
+
+// repeatRemovals lets an administrator remove from successor the devices that were removed from old without the knowledge of the
+// offer's author. A device that has already gone from successor once stays, because it was invited again on purpose.
+func repeatRemovals(ctx context.Context, old, successor *replica.Room) (errs error) {
+	before, now := old.View(), successor.View()
+	offer := before.OfferOf(successor.ID, now.Creator())
+	if offer == nil || !now.Room.Admin {
+		return nil
+	}
+	for _, m := range before.Members {
+		d := m.Device
+		isExempt := d == now.Creator() || d == now.Origin.Device
+		if !m.Removed || !now.Member[d] || isExempt || !slices.Contains(offer.Kept, d) {
+			continue
+		}
+		isTrusted, err := replica.Inspect(ctx, old, func(c *core.Core) bool {
+			removal, _ := c.Graph().Removal(d)
+			return !before.HasLeftBehind(removal.Origin.Device)
+		})
+		if err != nil || !isTrusted {
+			continue
+		}
+		isBack, err := replica.Inspect(ctx, successor, func(c *core.Core) bool { return c.Graph().EverWent(d) })
+		if err == nil && !isBack {
+			errs = errors.Join(errs, successor.Expel(ctx, d, now.TitleOf(d)))
+		}
+	}
+	return errs
 }
 
 // isLost reports whether successor, which may be nil, can no longer stand for old.

@@ -76,6 +76,9 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 	if c := h.chainOf(r); len(c.rooms) > 1 {
 		return c.page(ctx, q)
 	}
+	if _, depth := earlier.SplitPosition(cmp.Or(q.Before, q.After)); depth > 0 { // the user has just stopped following to r
+		q.Before, q.After = "", ""
+	}
 	return h.pageOf(ctx, r, q)
 }
 
