@@ -16,4 +16,5 @@ type Workspace struct {
 type Folder struct {
 	Name  string
 	Rooms []string // room IDs
+	ID    string   // stays the same if the folder is renamed; "" in a new folder, until a node with linked devices has chosen one
 }

@@ -70,3 +70,57 @@ func TestDeviceListShowsHowManyGroupsANewDeviceHas(t *testing.T) {
 		desk.until("the laptop has both groups", func() bool { return progress().Have == 2 })
 	})
 }
+
+func TestDeviceThatWasOffLearnsThroughAMemberThatAnotherWasReplaced(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		desk := all[1]
+		old := desk.linkNew("old")
+		time.Sleep(meetingTime)
+		switchOff(desk)
+		replacement := old.linkNew("new")
+		time.Sleep(meetingTime)
+		switchOff(old)
+		noError(t, replacement.RemoveDevice(t.Context(), "old"))
+		time.Sleep(meetingTime)
+		switchOff(replacement)
+		switchOn(desk)
+		time.Sleep(meetingTime)
+		if got := must(desk.Devices(t.Context()))(t); len(got) != 2 || got[1].Name != "new" {
+			t.Errorf("the devices are %+v", got)
+		}
+	})
+}
+
+func TestNewDeviceBesideAnotherMemberHasTheUnreadMessages(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		time.Sleep(time.Second)
+		ana.tell("unread")
+		time.Sleep(meetingTime)
+		laptop := ana.newNeighbour("laptop") // the other member pushes the admission
+		noError(t, laptop.LinkDevice(t.Context(), must(bob.LinkCode(t.Context(), ""))(t)))
+		time.Sleep(meetingTime)
+		if first, second := bob.state(lobby).Unread, laptop.state(lobby).Unread; first != 1 || second != 1 {
+			t.Errorf("the devices have %d and %d unread messages", first, second)
+		}
+	})
+}
+
+func TestLeavingEndsTheRequestOfALinkedDevice(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		rule(chat.RuleAsk, true, ana, bob)
+		laptop := start(t, loopback(t, "laptop"))
+		noError(t, laptop.LinkDevice(t.Context(), must(bob.LinkCode(t.Context(), ""))(t)))
+		ana.untilNewcomers(1)
+		switchOff(laptop)
+		noError(t, bob.LeaveRoom(t.Context(), lobby))
+		ana.untilNewcomers(0)
+	})
+}

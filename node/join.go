@@ -177,6 +177,11 @@ func (n *Node) leave(r *replica.Room) error {
 			r.Log.Warn("could not take the leaving people off a list of speakers", "err", err)
 		}
 	}
+	if inside {
+		if err := n.devices.EndRequests(ctx, r); err != nil {
+			r.Log.Warn("could not end the requests of linked devices", "err", err)
+		}
+	}
 	n.endRules(ctx, r, leaving)
 	err := r.Resign(ctx)
 	n.membersChanged()

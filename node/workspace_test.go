@@ -91,27 +91,34 @@ func TestDraftPassesThroughThePersonalMailbox(t *testing.T) {
 func TestFoldersFollowThePersonThroughAnotherMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
-		home := &desk{rig: acquainted(t, "Ana", "Bob")[1]}
+		all := acquainted(t, "Ana", "Bob")
+		ana, home := all[0], &desk{rig: all[1]}
 		laptop := &desk{rig: home.linkNew("laptop")}
 		time.Sleep(meetingTime)
 		switchOff(laptop.rig)
 		time.Sleep(meetingTime)
 		folders := []chat.Folder{{Name: "Work ✅", Rooms: []string{home.state(lobby).ID}}, {Name: "Empty"}}
-		home.edit(func(w *chat.Workspace) { w.Folders = folders })
+		folders = home.edit(func(w *chat.Workspace) { w.Folders = folders }).Folders
 		switchOff(home.rig)
 		switchOn(laptop.rig)
 		time.Sleep(meetingTime)
-		if got := laptop.look().Folders; !reflect.DeepEqual(got, folders) {
+		if got := laptop.look().Folders; len(got) != 2 || got[0].Name != "Work ✅" || !reflect.DeepEqual(got, folders) {
 			t.Fatalf("the laptop has the folders %v", got)
 		}
 
-		folders = []chat.Folder{{Name: "Job", Rooms: folders[0].Rooms}}
-		laptop.edit(func(w *chat.Workspace) { w.Folders = folders })
-		switchOff(laptop.rig)
+		want := []chat.Folder{{ID: folders[1].ID, Name: "Job"}}
+		laptop.edit(func(w *chat.Workspace) { w.Folders = want })
+		switchOff(laptop.rig, ana)
 		switchOn(home.rig)
+		rooms := folders[0].Rooms
+		home.edit(func(w *chat.Workspace) {
+			w.Folders = []chat.Folder{folders[0], {ID: folders[1].ID, Name: "Empty", Rooms: rooms}}
+		})
+		switchOn(ana)
 		time.Sleep(meetingTime)
-		if got := home.look().Folders; !reflect.DeepEqual(got, folders) {
-			t.Errorf("after a rename and a deletion, the first device has the folders %v", got)
+		want = []chat.Folder{{ID: folders[1].ID, Name: "Job", Rooms: rooms}}
+		if got := home.look().Folders; !reflect.DeepEqual(got, want) {
+			t.Errorf("after a rename, a deletion and an addition, the first device has the folders %v", got)
 		}
 	})
 }

@@ -233,7 +233,8 @@ type State struct {
 // Folder is a named set of conversations, which the window lists under a tab.
 type Folder struct {
 	Name  string   `toml:"name"`
-	Rooms []string `toml:"rooms"` // room IDs
+	Rooms []string `toml:"rooms"`        // room IDs
+	ID    string   `toml:"id,omitempty"` // see chat.Folder
 }
 
 // RoomState is the saved state of one room's view.

@@ -104,7 +104,7 @@ func (w *Window) saveState() {
 }
 
 func isSameState(a, b *State) bool {
-	sameFolder := func(a, b Folder) bool { return a.Name == b.Name && slices.Equal(a.Rooms, b.Rooms) }
+	sameFolder := func(a, b Folder) bool { return a.ID == b.ID && a.Name == b.Name && slices.Equal(a.Rooms, b.Rooms) }
 	sameSizes := a.Width == b.Width && a.Height == b.Height && a.ListWidth == b.ListWidth
 	sameRooms := a.Room == b.Room && maps.Equal(a.Rooms, b.Rooms) && slices.EqualFunc(a.Folders, b.Folders, sameFolder)
 	sameRooms = sameRooms && slices.EqualFunc(a.SharedFolders, b.SharedFolders, sameFolder)

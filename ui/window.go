@@ -25,7 +25,6 @@ import (
 	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/chair"
-	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/conversation"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
@@ -286,13 +285,10 @@ func (w *Window) show(s *present.Snapshot) {
 		w.room.List.Clear(s.Jumps == before.Jumps || s.Aim.Kind == present.ScrollToEnd)
 	}
 	if s.Room != before.Room {
-		wasStandIn := w.session.standIns[before.Room] != nil // replaceStandIn moves its draft
-		if !wasStandIn && s.Room == roomtext.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
-			w.viewState.work.Drafts[s.Room] = composer.Draft{Text: w.room.Editor.Field.Text}
-		}
 		w.room.Editor.SwapDraft(before.Room, s.Room)
 		w.pages.closeFinder()
 	}
+	w.room.Editor.MoveToSuccessors(s.View.Rooms)
 	w.listRooms()
 	hasJumped := s.Jumps != before.Jumps && !before.Opening // the user may have opened a page while the room was loading
 	if s.Room != before.Room || hasJumped {

@@ -86,6 +86,9 @@ func (w *Window) adoptWorkspace(sent, merged chat.Workspace) {
 		id := room.ID
 		text := sent.Drafts[id]
 		if now.Drafts[id] == text && merged.Drafts[id] != text {
+			if text == "" || merged.Drafts[id] == "" { // the reply belonged to another draft
+				w.room.Editor.EndReply(id)
+			}
 			text = merged.Drafts[id]
 			w.room.Editor.ReplaceText(id, text)
 		}
@@ -107,5 +110,7 @@ func (w *Window) adoptWorkspace(sent, merged chat.Workspace) {
 }
 
 func sameFolders(a, b []chat.Folder) bool {
-	return slices.EqualFunc(a, b, func(x, y chat.Folder) bool { return x.Name == y.Name && slices.Equal(x.Rooms, y.Rooms) })
+	return slices.EqualFunc(a, b, func(x, y chat.Folder) bool {
+		return x.ID == y.ID && x.Name == y.Name && slices.Equal(x.Rooms, y.Rooms)
+	})
 }

@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/rowview"
 )
 
 // linkedNode has a workspace, which a test changes as a linked device would.
@@ -68,6 +69,7 @@ func withLinkedNode(t *testing.T) (*linkedNode, *stage) {
 func TestWindowExchangesDraftsAndFoldersWithLinkedDevices(t *testing.T) {
 	n, s := withLinkedNode(t)
 	editor, folders := s.win.room.Editor, s.win.rooms.Folders
+	editor.SetReply(rowview.Quote{ID: s.win.shown.Messages[0].ID})
 	n.changeElsewhere(chat.Workspace{
 		Drafts:  map[string]string{"a": "begun elsewhere", "b": "for later"},
 		Folders: []chat.Folder{{Name: "Work", Rooms: []string{"a"}}},
@@ -75,6 +77,9 @@ func TestWindowExchangesDraftsAndFoldersWithLinkedDevices(t *testing.T) {
 	s.Until("the draft", func() bool { return editor.Field.Text == "begun elsewhere" })
 	if saved := s.stateNow(); saved.Rooms["b"].Draft != "for later" || saved.Rooms["b"].SharedDraft != "for later" || len(s.tabs()) != 2 {
 		t.Errorf("the state is %+v, and the tabs are %q", saved, s.tabs())
+	}
+	if editor.Reply.To.ID != "" {
+		t.Error("a draft from another computer has become a reply")
 	}
 	editor.Field.SetText("")
 	s.Until("the node knows that the draft is gone", n.holds(func() bool { return len(n.shared.Drafts) == 1 }))
@@ -89,6 +94,15 @@ func TestWindowExchangesDraftsAndFoldersWithLinkedDevices(t *testing.T) {
 	s.Until("the node has the new folder alone", n.holds(func() bool {
 		return sameFolders(n.shared.Folders, []chat.Folder{{Name: "Home", Rooms: []string{"b"}}})
 	}))
+}
+
+func TestDraftMovesToTheSuccessorOfItsRoom(t *testing.T) {
+	n, s := inRooms(t)
+	editor := s.win.room.Editor
+	editor.Field.SetText("from the laptop")
+	editor.AddToDraft("earlier", "typed here")
+	s.change(n, func(r *chat.Room) { r.Continues = []string{"earlier"} })
+	s.Until("both texts", func() bool { return editor.Field.Text == "from the laptop\ntyped here" })
 }
 
 func TestOfferToContinueIsFollowedFromTheAdviceBar(t *testing.T) {

@@ -21,7 +21,7 @@ func chatOffer(o *pb.Offer) chat.Offer {
 func Workspace(w chat.Workspace) *pb.Workspace {
 	out := &pb.Workspace{Drafts: w.Drafts}
 	for _, f := range w.Folders {
-		out.Folders = append(out.Folders, &pb.RoomFolder{Name: f.Name, Rooms: f.Rooms})
+		out.Folders = append(out.Folders, &pb.RoomFolder{Id: f.ID, Name: f.Name, Rooms: f.Rooms})
 	}
 	return out
 }
@@ -30,7 +30,7 @@ func Workspace(w chat.Workspace) *pb.Workspace {
 func ChatWorkspace(w *pb.Workspace) chat.Workspace {
 	out := chat.Workspace{Drafts: w.GetDrafts()}
 	for _, f := range w.GetFolders() {
-		out.Folders = append(out.Folders, chat.Folder{Name: f.GetName(), Rooms: f.GetRooms()})
+		out.Folders = append(out.Folders, chat.Folder{ID: f.GetId(), Name: f.GetName(), Rooms: f.GetRooms()})
 	}
 	return out
 }

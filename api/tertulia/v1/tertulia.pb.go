@@ -3196,7 +3196,9 @@ type RoomFolder struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// Room IDs.
-	Rooms         []string `protobuf:"bytes,2,rep,name=rooms,proto3" json:"rooms,omitempty"`
+	Rooms []string `protobuf:"bytes,2,rep,name=rooms,proto3" json:"rooms,omitempty"`
+	// Stays the same if the folder is renamed. Leave it empty in a new folder.
+	Id            string `protobuf:"bytes,3,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3243,6 +3245,13 @@ func (x *RoomFolder) GetRooms() []string {
 		return x.Rooms
 	}
 	return nil
+}
+
+func (x *RoomFolder) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
 }
 
 type SyncWorkspaceRequest struct {
@@ -17430,11 +17439,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\afolders\x18\x02 \x03(\v2\x17.tertulia.v1.RoomFolderR\afolders\x1a9\n" +
 	"\vDraftsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"6\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"F\n" +
 	"\n" +
 	"RoomFolder\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
-	"\x05rooms\x18\x02 \x03(\tR\x05rooms\"r\n" +
+	"\x05rooms\x18\x02 \x03(\tR\x05rooms\x12\x0e\n" +
+	"\x02id\x18\x03 \x01(\tR\x02id\"r\n" +
 	"\x14SyncWorkspaceRequest\x12*\n" +
 	"\x04base\x18\x01 \x01(\v2\x16.tertulia.v1.WorkspaceR\x04base\x12.\n" +
 	"\x06edited\x18\x02 \x01(\v2\x16.tertulia.v1.WorkspaceR\x06edited\"M\n" +

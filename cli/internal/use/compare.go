@@ -34,6 +34,9 @@ gets your rooms and uses your identity.`,
 	cmd.Flags().BoolVar(&isNew, "new", false, "this is the new computer")
 	cmd.Flags().StringVar(&username, "username", "", "your `NAME`, if several people use this node")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		if err := checkRole(ctx, c, isNew); err != nil {
+			return err
+		}
 		if !isNew {
 			if _, err := c.LinkCode(ctx, username); err != nil {
 				return err
@@ -88,12 +91,42 @@ func chooseCandidate(ctx context.Context, env command.Env, c *client.Client, isN
 		WithHint("Use a code instead: tertulia devices link")
 }
 
+// askIsSame reports whether the user confirms a candidate's number. The user must type it, because a "yes" may have been typed
+// before the number appeared.
 func askIsSame(ctx context.Context, env command.Env, candidate chat.LinkCandidate) (bool, error) {
-	fmt.Fprintf(env.Err, "Found %s. Does your other computer show %s? [y/N] ", terminal.Escape(candidate.Name), candidate.Number)
-	answer, err := command.ReadLine(ctx, env.In)
-	if errors.Is(err, io.EOF) {
-		fmt.Fprintln(env.Err)
-		return false, chat.Errorf(chat.CodeInvalid, "The number was not confirmed, so nothing was linked.")
+	fmt.Fprintf(env.Err, "Found %s, with the number %s.\n", terminal.Escape(candidate.Name), candidate.Number)
+	digits := strings.NewReplacer(" ", "").Replace
+	for {
+		fmt.Fprint(env.Err, "If your other computer shows the same number, type it. Otherwise type no: ")
+		answer, err := command.ReadLine(ctx, env.In)
+		switch {
+		case errors.Is(err, io.EOF):
+			fmt.Fprintln(env.Err)
+			return false, chat.Errorf(chat.CodeInvalid, "The number was not confirmed, so nothing was linked.")
+		case err != nil, strings.EqualFold(answer, "no"), strings.EqualFold(answer, "n"):
+			return false, err
+		case digits(answer) == digits(candidate.Number):
+			return true, nil
+		}
 	}
-	return slices.Contains([]string{"y", "yes"}, strings.ToLower(answer)), err
+}
+
+// checkRole returns an error if the flag --new does not fit the node.
+func checkRole(ctx context.Context, c *client.Client, isNew bool) error {
+	view, err := c.View(ctx)
+	switch {
+	case err != nil:
+		return err
+	case isNew && slices.ContainsFunc(view.Rooms, isInUse):
+		return chat.Errorf(chat.CodeConflict, "This node has rooms, so it cannot be the new computer.").
+			WithHint("Omit --new here, and add it on the computer without rooms.")
+	case !isNew && len(view.Rooms) == 0 && view.Username == "":
+		return chat.Errorf(chat.CodeInvalid, "This node has no name and no rooms.").
+			WithHint("If this is the new computer, add --new.")
+	}
+	return nil
+}
+
+func isInUse(r chat.Room) bool {
+	return r.State != chat.Archived && r.Waiting.Reason != chat.WaitRemoved
 }

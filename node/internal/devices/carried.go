@@ -25,6 +25,7 @@ import (
 const (
 	maxCarrierRooms = 4  // rooms into which the same letter is written
 	factsPerLetter  = 16 // keeps a letter with its invites within the size of a line
+	maxEarlyLetters = 64 // letters from unknown devices that are kept
 )
 
 // sendViaMembers writes letters to the linked devices that are off. tried has the book of the last attempt for each
@@ -113,13 +114,21 @@ func (ds *Devices) linksFor(ctx context.Context, b devicebook.Book, d ordering.D
 	return links
 }
 
-// readCarried applies and deletes the letters that the rooms have received.
+// readCarried applies and deletes the letters that the rooms have received. A letter from an unknown device waits, because
+// another one may say that the device was linked.
 func (ds *Devices) readCarried(ctx context.Context) error {
 	letters, errs := ds.host.Store.Settings(ctx, host.SettingCarriedLetter)
+	early := 0
 	for key, sealed := range letters {
 		digits, _, _ := strings.Cut(strings.TrimPrefix(key, host.SettingCarriedLetter), "/")
 		sender, _ := devicebook.ID(digits)
 		l, err := ds.unseal(sealed, sender)
+		b := ds.Book()
+		isEarly := err == nil && len(b) > 0 && b.NameOf(sender) == "" && !b.WasRemoved(sender)
+		if isEarly && early < maxEarlyLetters {
+			early++
+			continue
+		}
 		if err == nil { // otherwise the letter is for a third device
 			errs = errors.Join(errs, ds.receive(ctx, sender, l))
 		}

@@ -126,8 +126,9 @@ func (ds *Devices) NoteAdmission(from ordering.DeviceKey, run ordering.Run) {
 func (ds *Devices) followAdmission(ctx context.Context, member ordering.DeviceKey, admit *ordering.Entry) error {
 	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
 		key := people.ChoiceOf(people.ChoiceRoom, admit.Room)
-		if b[key].Value == people.Chosen && b.NameOf(member) != "" {
-			return // that device sends its book too, whose date says since when messages can be unread
+		isBookCurrent := b.NameOf(member) != "" || ds.wasJustLinked(b) // a linked device sends its book too
+		if b[key].Value == people.Chosen && isBookCurrent {
+			return // the book's date says since when messages can be unread
 		}
 		b.Merge([]wire.Fact{{Key: key, Value: people.Chosen, At: admit.WallMS}}, now)
 	})
@@ -140,6 +141,13 @@ func (ds *Devices) followAdmission(ctx context.Context, member ordering.DeviceKe
 	}
 	rand.Read(l.Secret[:]) // a member is accepted with any secret
 	return ds.join(ctx, ds.Book(), []string{l.String()})
+}
+
+// wasJustLinked reports whether this device has got the book b by being linked within the last minute.
+func (ds *Devices) wasJustLinked(b devicebook.Book) bool {
+	return slices.ContainsFunc(b.Linked(), func(d devicebook.Device) bool {
+		return d.Key == ds.host.Device && ds.host.Since(d.Since).Abs() < time.Minute
+	})
 }
 
 // hasRefused reports whether this device has left a direct conversation without ever accepting it.

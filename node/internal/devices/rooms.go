@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/devicebook"
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
@@ -43,6 +44,16 @@ func (ds *Devices) endRequestsOf(ctx context.Context, unlinked ordering.DeviceKe
 		}
 	}
 	return errs
+}
+
+// EndRequests ends the requests of the linked devices that may await approval in a group that the person is about to leave.
+func (ds *Devices) EndRequests(ctx context.Context, r *replica.Room) error {
+	v := r.View()
+	isOutside := func(d devicebook.Device) bool { return !v.Member[d.Key] }
+	if v.Private() || !slices.Contains(v.Rules, chat.RuleAsk) || !slices.ContainsFunc(ds.Book().Linked(), isOutside) {
+		return nil
+	}
+	return invites.Of(r).RevokeLinkedDeviceInvites(ctx)
 }
 
 // claimAbsent tells each room about the linked devices among its members that are off and have never named their owner.

@@ -22,10 +22,11 @@ type letterInbox struct {
 	unsaved map[string][]byte // settings that the next commit stores
 }
 
-// take keeps the letter in e, if e has one and its author is one of the linked devices.
+// take keeps the letter in e, if e has one and this device is linked. The author may be a device of the person that this one
+// has yet to hear of.
 func (in *letterInbox) take(e *ordering.Entry, p *ordering.Payload, linked *people.Linked) {
 	sender := e.Origin.Device
-	if p == nil || !clientid.Letter.Marks(e.Kind, e.Client.ID) || !linked.Has(sender) {
+	if p == nil || !clientid.Letter.Marks(e.Kind, e.Client.ID) || len(linked.Book()) == 0 {
 		return
 	}
 	sealed, err := base64.StdEncoding.DecodeString(p.Text)

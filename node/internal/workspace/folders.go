@@ -17,16 +17,27 @@ import (
 // Choice is the kind of the facts about folders in the device book.
 const Choice = "folders"
 
-// Keys of the facts about folders. A folder's id is a short hash of its name, so equal names on two devices are one folder.
+// Keys of the facts about folders. A folder's id is a short hash of its first name, so two devices that create the same name
+// have one folder.
 const (
 	keyName  = Choice + "/name/" // + folder id: its name, or "" once it is deleted
 	keyRoom  = Choice + "/room/" // + room ID: the ids of the folders that have the room
 	keyOrder = Choice + "/order" // the ids in the order of their tabs
 )
 
-func folderID(name string) string {
-	sum := sha256.Sum256([]byte(strings.ToLower(name)))
-	return hex.EncodeToString(sum[:4])
+const idBytes = 4
+
+// idOf returns the id of one of the folders. It chooses one that is unused if the folder has none.
+func idOf(folder chat.Folder, all []chat.Folder) string {
+	if b, err := hex.DecodeString(folder.ID); err == nil && len(b) == idBytes {
+		return folder.ID
+	}
+	for sum := sha256.Sum256([]byte(strings.ToLower(folder.Name))); ; sum = sha256.Sum256(sum[:]) {
+		id := hex.EncodeToString(sum[:idBytes])
+		if !slices.ContainsFunc(all, func(other chat.Folder) bool { return other.ID == id }) {
+			return id
+		}
+	}
 }
 
 // factsOf returns the values that describe folders, by key.
@@ -45,7 +56,7 @@ func factsOf(folders []chat.Folder) (map[string]string, error) {
 		if name == "" || !utf8.ValidString(name) || utf8.RuneCountInString(name) > chat.MaxNameRunes {
 			return nil, chat.Errorf(chat.CodeInvalid, "The name of a folder needs 1 to %d characters.", chat.MaxNameRunes)
 		}
-		id := folderID(name)
+		id := idOf(folder, folders)
 		facts[keyName+id] = name
 		addID(keyOrder, id)
 		for _, room := range folder.Rooms {
@@ -94,12 +105,12 @@ func Folders(b devicebook.Book) (folders []chat.Folder) {
 	for key, e := range b {
 		if id, isName := strings.CutPrefix(key, keyName); isName && e.Value != "" {
 			slices.Sort(roomsOf[id])
-			folders = append(folders, chat.Folder{Name: e.Value, Rooms: roomsOf[id]})
+			folders = append(folders, chat.Folder{ID: id, Name: e.Value, Rooms: roomsOf[id]})
 		}
 	}
 	order := strings.Fields(b[keyOrder].Value)
 	rank := func(f chat.Folder) int {
-		if at := slices.Index(order, folderID(f.Name)); at >= 0 {
+		if at := slices.Index(order, f.ID); at >= 0 {
 			return at
 		}
 		return len(order)

@@ -1,5 +1,12 @@
 package composer
 
+import (
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/view/rowview"
+)
+
 // Texts returns the unsent text of each room that has one. An edit of a message does not count, but the draft from before it does.
 func (e *Editor) Texts() map[string]string {
 	texts := map[string]string{}
@@ -34,5 +41,37 @@ func (e *Editor) ReplaceText(room, text string) {
 	default:
 		d.Text = text
 		e.Drafts[room] = d
+	}
+}
+
+// EndReply makes the draft of a room, which need not be open, a message that answers none. An edit of a message goes on.
+func (e *Editor) EndReply(room string) {
+	switch d := e.Drafts[room]; {
+	case room == e.shown.Room && !e.Reply.To.Edits:
+		e.SetReply(rowview.Quote{})
+	case room != e.shown.Room && !d.Reply.Edits:
+		d.Reply = rowview.Quote{}
+		e.Drafts[room] = d
+	}
+}
+
+// MoveToSuccessors moves the unsent texts of the rooms that the given ones continue. A successor may already have the beginning of
+// such a text, or all of it, from a linked device.
+func (e *Editor) MoveToSuccessors(rooms []chat.Room) {
+	for i := range rooms {
+		for _, earlier := range rooms[i].Continues {
+			if _, hasDraft := e.Drafts[earlier]; !hasDraft {
+				continue
+			}
+			texts, successor := e.Texts(), rooms[i].ID
+			delete(e.Drafts, earlier)
+			switch moved := texts[earlier]; {
+			case strings.Contains(texts[successor], moved):
+			case strings.HasPrefix(moved, texts[successor]):
+				e.ReplaceText(successor, moved)
+			default:
+				e.AddToDraft(successor, moved)
+			}
+		}
 	}
 }
