@@ -49,7 +49,7 @@ func put(t *testing.T, s *storage.Store, settings map[string][]byte) {
 // few settings.
 func backedUp(t *testing.T, access datakey.Access) (sealed []byte, secret string) {
 	t.Helper()
-	key, err := age.GenerateX25519Identity()
+	key, err := age.GenerateHybridIdentity()
 	if err != nil {
 		t.Fatal(err)
 	}

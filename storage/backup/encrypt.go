@@ -64,6 +64,7 @@ func (l Lock) recipients() ([]age.Recipient, error) {
 	}
 	var all []age.Recipient
 	for _, text := range l.Recipients {
+		//nolint:staticcheck // X25519 recipients must keep working beside post-quantum ones
 		found, err := age.ParseRecipients(charset.NewReader(strings.NewReader(text)))
 		if err != nil {
 			return nil, chat.Errorf(chat.CodeInvalid,

@@ -33,7 +33,7 @@ func TestABackupOpensWithEverySpellingOfItsSecret(t *testing.T) {
 		}
 		opens(t, &sealed, files...)
 	}
-	key, err := age.GenerateX25519Identity()
+	key, err := age.GenerateX25519Identity() //nolint:staticcheck // users have such keys
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,7 +16,7 @@ import (
 // node to encrypt the archive to the public key in keyFile, a file in dir. The key is used only once;
 // creating its file proves that the caller has write access to dir.
 func Fetch(dir string, w io.Writer, send func(keyFile string, w io.Writer) error) error {
-	key, err := age.GenerateX25519Identity()
+	key, err := age.GenerateX25519Identity() //nolint:staticcheck // it stays on this computer, and released nodes accept it
 	if err != nil {
 		return fmt.Errorf("backup: make a key: %w", err)
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 func TestAnInterruptedRestoreSaysSoAndLeavesNothing(t *testing.T) {
-	key, err := age.GenerateX25519Identity() // a passphrase would take seconds
+	key, err := age.GenerateHybridIdentity() // a passphrase would take seconds
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ const (
 	PageLater         = "This is sent as soon as there is a connection."
 	PageOutboxFull    = "Too many messages are waiting to be sent. Try again after they have been sent."
 	PageHost          = "On the computer of {{.Name}}"
-	PageBehind        = "The computer of {{.Name}} does not have all recent messages yet. They return once it has been online with a member who has them."
+	PageBehind        = "The computer of {{.Name}} does not have all recent messages yet. They return once it has been online with a member who has them. Those that only a removed member has do not return."
 	PageUnaware       = "The computer of {{.Name}} has not learnt yet that a member was removed. What you write waits until it has, so that this member does not get it."
 	PageThrough       = "You write through the computer of {{.Name}}."
 	PageYouAre        = "You are {{.Name}}."

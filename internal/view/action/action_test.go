@@ -74,7 +74,7 @@ func TestTheActionsOfARoomDependOnItsKindAndTheReadersRights(t *testing.T) {
 		"archive pin unread mute invites projector print mailboxes":              func(r *chat.Room) { r.Admin = false },
 		"archive pin unread mute mailboxes":                                      func(r *chat.Room) { r.Admin, r.Rules = false, []chat.Rule{chat.RuleClass} },
 		"archive pin unread mute block mailboxes":                                func(r *chat.Room) { r.Kind = chat.Direct },
-		"archive pin unread":                                                     func(r *chat.Room) { r.State = chat.Archived },
+		"archive pin unread": func(r *chat.Room) { r.State = chat.Archived },
 		"unarchive unpin read unmute": func(r *chat.Room) {
 			r.Waiting.Reason, r.Settings = chat.WaitRemoved, chat.RoomSettings{Archived: true, Pinned: true, MarkedUnread: true, Notify: chat.NotifyNone}
 		},

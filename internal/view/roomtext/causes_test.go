@@ -58,16 +58,16 @@ func TestUndeliveredWarningIsAppendedOnlyToAffectedRoomsBanner(t *testing.T) {
 
 func TestWarningsAboutMailboxesSayWhatToDo(t *testing.T) {
 	for want, w := range map[string]chat.Warning{
-		"No space is left at attic":  {Kind: chat.WarnMailboxFull},
-		"It still stores messages":   {Kind: chat.WarnMailboxFull, OnlyFiles: true},
-		"until attic can be reached": {Kind: chat.WarnMailboxAway},
-		"paste its new link":         {Kind: chat.WarnMailboxAway},
-		"disk is nearly full":        {Kind: chat.WarnMailboxFull, Shortage: chat.ShortOfDisk},
+		"No space is left at attic":                                   {Kind: chat.WarnMailboxFull},
+		"It still stores messages":                                    {Kind: chat.WarnMailboxFull, OnlyFiles: true},
+		"until attic can be reached":                                  {Kind: chat.WarnMailboxAway},
+		"paste its new link":                                          {Kind: chat.WarnMailboxAway},
+		"disk is nearly full":                                         {Kind: chat.WarnMailboxFull, Shortage: chat.ShortOfDisk},
 		"until it has space. This conversation has reached its quota": {Kind: chat.WarnMailboxFull, Shortage: chat.ShortOfQuota, Enough: 1},
-		"attic no longer keeps":          {Kind: chat.WarnMailboxDropped},
-		"attic was probably restored":    {Kind: chat.WarnMailboxWaits},
-		"until an admin repairs":         {Kind: chat.WarnMailboxRestored},
-		"once it has connected to attic": {Kind: chat.WarnRestored},
+		"attic no longer keeps":                                       {Kind: chat.WarnMailboxDropped},
+		"attic was probably restored":                                 {Kind: chat.WarnMailboxWaits},
+		"until an admin repairs":                                      {Kind: chat.WarnMailboxRestored},
+		"once it has connected to attic":                              {Kind: chat.WarnRestored},
 	} {
 		w.Members = []string{"attic"}
 		if text := CauseText(locale.English, []chat.Warning{w}, ""); !strings.Contains(text, want) {

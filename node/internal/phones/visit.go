@@ -279,8 +279,13 @@ func (vs *visits) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	owner, taken := v.NameOwners[outline]
 	takenByOther := taken && owner != person
 	if takenByOther || vs.table.roomOf(v.Meta.ID).waitsAs(outline, person) {
-		if holder := v.Phones.Find(owner); taken && holder != nil {
+		holder := v.Phones.Find(owner)
+		if taken && holder != nil {
 			name = holder.Name // as its holder spells it
+		}
+		if taken && holder != nil && holder.Removed() {
+			return "", chat.Errorf(chat.CodeInvalid, "Earlier messages here have the name %s.", name).
+				WithHint("Choose another name, or add your surname.")
 		}
 		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is already called %s.", name).
 			WithHint("Add your surname or an initial.")

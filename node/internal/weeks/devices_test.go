@@ -322,7 +322,7 @@ func (w *world) backup(s step) bool {
 	if d == nil {
 		return false
 	}
-	key, err := age.GenerateX25519Identity()
+	key, err := age.GenerateHybridIdentity()
 	w.must(err)
 	d.backup = &savedBackup{at: time.Now(), isBehind: d.clockError < 0, secret: key.String()}
 	d.backup.rooms = set[*room]{}

@@ -330,6 +330,7 @@ func (w *world) markAsForeign(dir string) {
 	done := make(chan error, 1)
 	go func() { done <- store.Run(ctx) }()
 	w.must(store.Put(ctx, host.SettingMachine, []byte(dir)))
+	w.must(store.Put(ctx, "own-machines", nil)) // all computers of a story run on one machine, which the user may have confirmed
 	stop()
 	w.must(errors.Join(<-done, store.Close()))
 }
@@ -389,6 +390,7 @@ func (w *world) endYears() {
 	w.talk(all...)
 	w.await(promiseToGoOn, func() error { return w.checkFinalEverywhere(all, newest) })
 	w.snoop(all...)
+	w.rest(step{args: []string{restPeriod.String()}})
 }
 
 // checkFinalEverywhere checks that each of the computers has what any of them has written in a room, as a final message.

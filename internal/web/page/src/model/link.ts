@@ -489,7 +489,7 @@ async function moveOver(channel: Channel) {
   const calm = () => state.online && allTaken() && state.text === text && !isBusy() && !isServerBehind();
   const isOwnOnline = (server: Server) => idOf(server) === idOf(own) && !server.mailbox && !server.offline;
   const listed = () => saved.get<Server[]>("others")?.some(isOwnOnline);
-  for (let reachable = false; ; ) {
+  for (let reachable = false; ;) {
     text = state.text;
     await sleep(moveMs());
     if (line?.channel !== channel) return;

@@ -287,7 +287,7 @@ export function flush(): void {
 
 async function sendAll(lane: string) {
   sendingIn.add(lane);
-  for (let failures = 0; ; ) {
+  for (let failures = 0; ;) {
     const item = items.find((item) => laneOf(item) === lane && due(item));
     if (!item) break;
     const on = line;

@@ -19,6 +19,9 @@ const reach = () => (onLocalNetwork && state.door?.page ? t("JoinLocal") : t("Jo
 const openedHere = () =>
   /^(localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname) && (state.door ? state.door.mine : parseCode(location.hash));
 
+/** Reports whether the user has come with another code than at the last visit, as somebody who was invited back does. */
+const hasNewCode = () => (common.get("code") ?? location.hash) !== location.hash;
+
 export function Door() {
   const { stage, door } = state;
   const [returning, setReturning] = useState(false);
@@ -61,7 +64,7 @@ export function Door() {
         )}
         {stage === "ended" && state.discardedUnsent && <p class="muted">{t("SignedOutUnsent")}</p>}
         {stage === "ended" && state.declined && <Unsent />}
-        {stage === "ended" && state.signedOut && (
+        {stage === "ended" && (state.signedOut || (state.declined && hasNewCode())) && (
           <button type="button" class="button" onClick={forget}>
             {t("SignInAgain")}
           </button>
