@@ -146,7 +146,8 @@ const (
 	// WarnLateRefusal means that the direct conversation with Members goes on although the user has refused its request,
 	// because the user had accepted it on another device. It is reported for a week.
 	WarnLateRefusal WarningKind = "late-refusal"
-	// WarnLeftBehind means that a direct conversation includes a computer of Members that a group has left behind.
+	// WarnLeftBehind means that a room includes a computer of Members that another group has left behind. In a group, it is
+	// reported for 30 days.
 	WarnLeftBehind WarningKind = "left-behind"
 	// WarnInviteEnded means that the newest invite that this device has made no longer works, because another device of
 	// Members, who had been removed before, was removed too. It is reported for a week, or until the next invite.

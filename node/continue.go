@@ -64,6 +64,9 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 	if err != nil {
 		return chat.Room{}, errors.Join(err, n.leave(successor), n.DeleteRoom(ctx, created.ID, true))
 	}
+	if err := successor.Retitle(ctx); err != nil { // it is known as a successor only now
+		return chat.Room{}, err
+	}
 	link := successorLink(old, successor.ID, n.host.Device)
 	notice := cmp.Or(strings.TrimSpace(o.Notice), defaultNotice(v, offer.Without))
 	if _, err := n.Send(ctx, chat.Draft{Room: old.ID.String(), Username: name, Text: notice + "\n" + link}); err != nil {

@@ -49,16 +49,22 @@ func TestLostComputerChangesNothingForAMemberWhoFollowsLater(t *testing.T) {
 	})
 }
 
-func TestDirectConversationWarnsOfAComputerThatWasLeftBehind(t *testing.T) {
+func TestOtherRoomsWarnOfAComputerThatWasLeftBehind(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := acquainted(t, "Ana", "Bob")
 		ana, bob := all[0], all[1]
 		bob.writeTo("Ana", "hello")
+		ana.create("choir")
+		must(bob.JoinRoom(t.Context(), must(ana.Invite(t.Context(), chat.InviteOptions{Room: "choir"}))(t)))(t)
 		time.Sleep(meetingTime)
 		switchOff(ana)
 		bob.continues("Ana")
 		bob.wantWarningInView(chat.WarnLeftBehind)
+		isInChoir := func(w chat.Warning) bool { return w.Kind == chat.WarnLeftBehind && w.Room == "choir" }
+		if warnings := must(bob.View(t.Context()))(t).Warnings; !slices.ContainsFunc(warnings, isInChoir) {
+			t.Errorf("the warnings are %+v", warnings)
+		}
 	})
 }
 
@@ -165,5 +171,33 @@ func TestRemovalThatAnOfferHasMissedIsRepeatedInTheSuccessor(t *testing.T) {
 		if members := bob.state(lobby).Members; members != 3 {
 			t.Errorf("after a new invite, the successor has %d members", members)
 		}
+	})
+}
+
+func TestOfferOfANewcomerReachesAMemberWhoWasAway(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		cidsLaptop := cid.linkNew("laptop")
+		bobsLaptop := bob.linkNew("old")
+		time.Sleep(meetingTime)
+		switchOff(cid, cidsLaptop, bobsLaptop)
+		noError(t, bob.RemoveDevice(t.Context(), "old"))
+		bob.tell("with a new key")
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		newcomer := start(t, loopback(t, "new"))
+		noError(t, newcomer.SetUsername(t.Context(), "Ana"))
+		newcomer.join(bob.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		newcomer.continues(ana.PeerID())
+		bob.follows()
+		if room := bob.state(lobby); room.Members != 3 {
+			t.Errorf("the successor has %d members", room.Members)
+		}
+		switchOn(cid, cidsLaptop)
+		cid.untilOffers(1)
+		cidsLaptop.untilOffers(1)
 	})
 }

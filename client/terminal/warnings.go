@@ -168,8 +168,8 @@ func trustWarning(w chat.Warning) (message, hint string) {
 		return message, fmt.Sprintf("To end it: tertulia rooms leave %.12s", w.RoomID)
 	case chat.WarnLeftBehind:
 		message = fmt.Sprintf("One of your groups has gone on without the computer of %s. If that computer is lost, "+
-			"whoever has it can read and write in your direct conversation.", people)
-		return message, fmt.Sprintf("To end it: tertulia rooms leave %.12s", w.RoomID)
+			"whoever has it can read and write in this room.", people)
+		return message, "Remove the computer from a group, or continue the group without it. Leave a direct conversation."
 	case chat.WarnWrongPiece:
 		message = fmt.Sprintf("%s sent corrupt pieces of a file. "+
 			"The pieces were rejected, and are being requested from other members.", people)

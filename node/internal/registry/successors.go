@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"tertulia/chat"
 	"tertulia/internal/earlier"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
@@ -53,21 +54,25 @@ func (g *Registry) findPredecessor(ctx context.Context, ref string) *replica.Roo
 	return nil
 }
 
-// ReachesLeftBehind reports whether the other person of a direct conversation has a device that a group has left behind, and that
-// has been neither unlinked nor invited to that group since.
-func (g *Registry) ReachesLeftBehind(direct *roomview.View) bool {
+// LeftBehindIn returns the devices in the room of v that another group has left behind since a time in Unix milliseconds, and has
+// not invited again. The other person's devices count as being in a direct conversation until they are unlinked.
+func (g *Registry) LeftBehindIn(v *roomview.View, sinceMS int64) (devices []ordering.DeviceKey) {
 	for _, r := range g.All() {
-		v := r.View()
-		for d := range v.LeftBehind {
-			hasDevice := func(id ordering.RoomID) bool {
-				successor := g.Room(id)
-				return successor != nil && successor.View().Inside() && successor.View().Member[d]
+		old := r.View()
+		for _, id := range old.Followed {
+			offer, successor := old.OfferOf(id, ordering.DeviceKey{}), g.Room(id)
+			if offer == nil || offer.WallMS < sinceMS || successor == nil || id == v.Meta.ID {
+				continue
 			}
-			owner, _ := v.OwnerOf(d)
-			if owner.Person == direct.Pair.Other && !direct.Former(d) && !slices.ContainsFunc(v.Followed, hasDevice) {
-				return true
+			for _, d := range offer.Without {
+				owner, _ := old.OwnerOf(d)
+				isOfPartner := v.Pair.Kind == chat.Direct && owner.Person == v.Pair.Other && !v.Former(d)
+				isBack := successor.View().Inside() && successor.View().Member[d]
+				if (v.Member[d] || isOfPartner) && !isBack && !slices.Contains(devices, d) {
+					devices = append(devices, d)
+				}
 			}
 		}
 	}
-	return false
+	return devices
 }

@@ -3,13 +3,11 @@ package replica
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"slices"
 
 	"tertulia/chat"
 	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
-	"tertulia/node/internal/roomkey"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -45,15 +43,16 @@ func (ls *lines) loadOffers(ctx context.Context) error {
 		seen[author] = true
 		e, _, err := ls.Host.Store.Entry(ctx, ls.ID, row.ID)
 		if err != nil {
+			ls.offerAwaitsKey = true
 			return err
 		}
 		p, err := ls.keys.Ring.Read(e)
 		if err != nil { // the line has lost its body, or its key has come in the same commit
-			ls.offerAwaitsKey = ls.offerAwaitsKey || errors.Is(err, roomkey.ErrNoKey)
+			ls.offerAwaitsKey = true
 			continue
 		}
 		if o, ok := roomview.ParseOffer(p.Text); ok && o.Successor != ls.ID {
-			o.By, o.Arrival = author, row.Arrival
+			o.By, o.Arrival, o.WallMS = author, row.Arrival, row.WallMS
 			offers = append(offers, o)
 		}
 	}
@@ -114,6 +113,9 @@ func (r *Room) SetFollowed(ctx context.Context, successor ordering.RoomID, follo
 	})
 }
 
+// Retitle publishes the view again, with what other rooms now know about the members.
+func (r *Room) Retitle(ctx context.Context) error { return r.calls.do(ctx, r.views.ShowTitles) }
+
 // OfferEntry returns the line that makes an offer, or that withdraws this device's offer if o is nil.
 func (r *Room) OfferEntry(o *roomview.Offer) *PendingEntry {
 	p := ordering.Payload{Name: r.Host.NodeID}
@@ -121,4 +123,21 @@ func (r *Room) OfferEntry(o *roomview.Offer) *PendingEntry {
 		p.Text = o.Text()
 	}
 	return r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Offer.ID(rand.Text()), p)
+}
+
+// expectedOwners returns the value of [roomview.View.Expected].
+func (vs *views) expectedOwners(v *roomview.View) (owners map[ordering.DeviceKey]storage.Author) {
+	if !vs.Siblings.IsOffered(vs.ID) {
+		return nil
+	}
+	owners = make(map[ordering.DeviceKey]storage.Author)
+	for d := range v.Member {
+		if _, hasNamedOwner := v.Authors.Owner(d); hasNamedOwner || d == vs.Host.Device {
+			continue
+		}
+		if owner, isKnown := vs.Siblings.OwnerOf(d, vs.lines.joiners.of(vs.state.core.Graph(), d)); isKnown {
+			owners[d] = owner
+		}
+	}
+	return owners
 }

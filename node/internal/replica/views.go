@@ -302,6 +302,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 			v.Member[m.Device] = true
 		}
 	}
+	v.Expected = vs.expectedOwners(v)
 	v.Firsts = v.FirstDevices(vs.People.Linked.Has)
 	v.Titles = v.MakeTitles(vs.state.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string {
 		return vs.lines.joiners.of(g, d)
@@ -355,6 +356,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Mailboxes = old.Mailboxes
 	v.Settlers = old.Settlers
 	v.Member = old.Member
+	v.Expected = old.Expected
 	v.Firsts = old.Firsts
 	v.Departures = old.Departures
 	v.Founder = old.Founder

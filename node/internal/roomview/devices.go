@@ -43,6 +43,9 @@ func (v *View) FirstDevices(isLinked func(ordering.DeviceKey) bool) map[ordering
 	firsts, byPerson := make(map[ordering.DeviceKey]ordering.DeviceKey), make(map[ordering.PersonKey]storage.Author)
 	for _, m := range v.Members {
 		owner, known := v.Authors.Owner(m.Device)
+		if !known {
+			owner, known = v.Expected[m.Device]
+		}
 		switch first, met := byPerson[owner.Person]; {
 		case m.Former || !known:
 		case !met:
@@ -110,6 +113,9 @@ func (v *View) groupPartnerDevices(firsts map[ordering.DeviceKey]ordering.Device
 
 // ownerOfAbsent returns the owner of a device that has not named its owner, if a linked device has claimed it.
 func (v *View) ownerOfAbsent(d ordering.DeviceKey) (owner storage.Author, known bool) {
+	if owner, isExpected := v.Expected[d]; isExpected {
+		return owner, true
+	}
 	claimant, isClaimed := v.Claimants[d]
 	if _, hasNamedOwner := v.Authors.Owner(d); hasNamedOwner || !isClaimed {
 		return owner, false

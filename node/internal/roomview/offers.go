@@ -18,6 +18,7 @@ type Offer struct {
 
 	By      ordering.DeviceKey // the author of the line
 	Arrival uint64             // the line's storage.Row.Arrival
+	WallMS  int64              // the line's date
 }
 
 // Text returns the text of the line that makes the offer.

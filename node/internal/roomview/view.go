@@ -120,6 +120,8 @@ type View struct {
 	Offers []Offer
 	// Followed has the successors to which the user has followed. It has several only after rival offers.
 	Followed []ordering.RoomID
+	// Expected has the owners, as other rooms know them, of the devices that were admitted to a successor and have not come yet.
+	Expected map[ordering.DeviceKey]storage.Author
 	// LeftBehind has the devices that those successors leave behind.
 	LeftBehind map[ordering.DeviceKey]bool
 

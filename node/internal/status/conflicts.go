@@ -45,10 +45,23 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 	if rp.hasLateRefusal(v) {
 		add(chat.WarnLateRefusal, v.Room.With.Called())
 	}
-	if v.Pair.Kind == chat.Direct && rp.rooms.ReachesLeftBehind(v) {
-		add(chat.WarnLeftBehind, v.Room.With.Called())
-	}
+	add(chat.WarnLeftBehind, rp.ownersOfLeftBehind(v)...)
 	return all
+}
+
+// ownersOfLeftBehind names the people in a room whose computer another group has left behind. In a group that ends after
+// conflictTTL, because the computer may have been left out for another reason than its loss.
+func (rp *Reporter) ownersOfLeftBehind(v *roomview.View) (names []string) {
+	if v.IsContinued() {
+		return nil
+	}
+	if v.Pair.Kind == chat.Direct && len(rp.rooms.LeftBehindIn(v, 0)) > 0 {
+		return []string{v.Room.With.Called()}
+	}
+	for _, d := range rp.rooms.LeftBehindIn(v, rp.host.Now().Add(-conflictTTL).UnixMilli()) {
+		names = append(names, v.TitleOf(d))
+	}
+	return names
 }
 
 // strays returns the members whose admission is in doubt. It leaves out the devices of the user, of verified people, and
