@@ -374,6 +374,32 @@ func TestPhoneDoesNotResendAnAnswerToAMemberThatLacksTheQuestion(t *testing.T) {
 	}
 }
 
+func TestPhoneResendsATextThatFollowsAMessageOfARemovedMember(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up("--priority", "-1") // the vote stays with the first node, so the messages stay tentative
+	second.joins(h.host.command("invite"), "joined")
+	bruno := second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	bia := h.joins(h.address, "Bia")
+	bia.mayAsk(other)
+	bia.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	h.host.kill()
+	bruno.writes("Who needs wax?")
+	bia.showsOnce("Who needs wax?")
+	bia.writes("My order goes out on Monday")
+	bruno.hearsFrom("Bia", "My order goes out on Monday")
+
+	second.kill()
+	h.host.up()
+	ana := h.host.attach("Ana")
+	bia.writes("Anybody there?")
+	ana.hearsFrom("Bia", "Anybody there?")
+	h.host.command("members", "remove", "lobby", "Bruno")
+	ana.hearsFrom("Bia", "My order goes out on Monday")
+}
+
 func TestPhoneUsersEditsAndDeletionsSurviveAResendToAnotherMember(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

@@ -77,8 +77,8 @@ var mutants = []mutant{
 	{
 		bug:     "a phone can read every group of its computer",
 		file:    "roomview/view.go",
-		right:   "g.Room != v.Room.ID {",
-		wrong:   "g.Room != v.Room.ID && !BUG {",
+		right:   "phone.Room != v.Room.ID {",
+		wrong:   "phone.Room != v.Room.ID && !BUG {",
 		promise: "a phone shows its room and no other",
 	},
 	{

@@ -13,7 +13,7 @@ import { eraseTexts } from "./compose";
 import { expireOffline } from "./expiry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
-import { allTaken, dropAll, dropTaken, flush, loadOutbox, sending, unsent } from "./outbox";
+import { allTaken, dropAll, dropTaken, flush, loadOutbox, sending, stopFollowing, unsent } from "./outbox";
 import { noteRemovals } from "./removals";
 import { hasRestored } from "./revisions";
 import { common, saved, savedInTab } from "./saved";
@@ -379,7 +379,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
     else if (frame.notify) void showNotification(frame.notify);
     else if (frame.others) {
       keepOthers(frame.others.servers ?? [], frame.others.mailboxAway);
-      noteRemovals(frame.others.removals);
+      if (noteRemovals(frame.others.removals)) stopFollowing();
       flush();
     } else rest();
   }
@@ -465,7 +465,7 @@ function enter(channel: Channel, entered: Entered, host: string) {
   common.set("code", location.hash);
   if (!state.door?.mine) keepCode();
   last = channel.server;
-  noteRemovals(entered.removals);
+  if (noteRemovals(entered.removals)) stopFollowing();
   setLine({ channel, entered });
   if (entered.notice && !warned) toast(entered.notice);
   warned ||= !!entered.notice;

@@ -226,6 +226,15 @@ export function dropTaken(): void {
   items.filter((item) => item.taken).forEach(drop);
 }
 
+/** Lets the texts be resent without the messages that they follow. Call it after a removal, because those may never arrive. */
+export function stopFollowing(): void {
+  for (const item of items.filter((item) => item.follows)) {
+    item.follows = undefined;
+    if (item.held) item.sentOn = undefined;
+    store(item);
+  }
+}
+
 /** Reports whether every draft has been accepted by a node and none is being resent. */
 export const allTaken = () => !sending() && items.every((item) => item.taken);
 
