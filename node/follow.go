@@ -222,7 +222,8 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 }
 
 // repeatRemovals lets an administrator remove from successor the devices that were removed from old without the knowledge of the
-// offer's author. A device that has already gone from successor once stays, because it was invited again on purpose.
+// offer's author. A device that has already gone from successor once stays, because it was invited again on purpose. An unlinked
+// device is left to its owner, whose new device it may have admitted unknown to this one.
 func repeatRemovals(ctx context.Context, old, successor *replica.Room) (errs error) {
 	before, now := old.View(), successor.View()
 	offer := before.OfferOf(successor.ID, now.Creator())
@@ -232,7 +233,7 @@ func repeatRemovals(ctx context.Context, old, successor *replica.Room) (errs err
 	for _, m := range before.Members {
 		d := m.Device
 		isExempt := d == now.Creator() || d == now.Origin.Device
-		if !m.Removed || !now.Member[d] || isExempt || !slices.Contains(offer.Kept, d) {
+		if !m.Removed || m.Unlinked || !now.Member[d] || isExempt || !slices.Contains(offer.Kept, d) {
 			continue
 		}
 		isTrusted, err := replica.Inspect(ctx, old, func(c *core.Core) bool {
