@@ -16,7 +16,6 @@ import (
 	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
-	core "tertulia/ordering/room"
 )
 
 // This file follows a room to its successor, and keeps the two together (docs/protocol/continuing.md#following).
@@ -219,36 +218,6 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 			}
 		}
 	}
-}
-
-// repeatRemovals lets an administrator remove from successor the devices that were removed from old without the knowledge of the
-// offer's author. A device that has already gone from successor once stays, because it was invited again on purpose. An unlinked
-// device is left to its owner, whose new device it may have admitted unknown to this one.
-func repeatRemovals(ctx context.Context, old, successor *replica.Room) (errs error) {
-	before, now := old.View(), successor.View()
-	offer := before.OfferOf(successor.ID, now.Creator())
-	if offer == nil || !now.Room.Admin {
-		return nil
-	}
-	for _, m := range before.Members {
-		d := m.Device
-		isExempt := d == now.Creator() || d == now.Origin.Device
-		if !m.Removed || m.Unlinked || !now.Member[d] || isExempt || !slices.Contains(offer.Kept, d) {
-			continue
-		}
-		isTrusted, err := replica.Inspect(ctx, old, func(c *core.Core) bool {
-			removal, _ := c.Graph().Removal(d)
-			return !before.HasLeftBehind(removal.Origin.Device)
-		})
-		if err != nil || !isTrusted {
-			continue
-		}
-		isBack, err := replica.Inspect(ctx, successor, func(c *core.Core) bool { return c.Graph().EverWent(d) })
-		if err == nil && !isBack {
-			errs = errors.Join(errs, successor.Expel(ctx, d, now.TitleOf(d)))
-		}
-	}
-	return errs
 }
 
 // isLost reports whether successor, which may be nil, can no longer stand for old.

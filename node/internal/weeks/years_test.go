@@ -382,14 +382,20 @@ func (w *world) endYears() {
 	}
 	for _, d := range all {
 		isIncluded := func(o chat.Offer) bool { return o.Included }
-		if offers := w.clubAt(d).Offers; len(offers) > 0 && !slices.ContainsFunc(offers, isIncluded) {
-			w.inviteToClub(inviter, d) // the offer says to ask for that
+		room := w.clubAt(d)
+		isLeftOut := len(room.Offers) > 0 && !slices.ContainsFunc(room.Offers, isIncluded) // the offer says to ask for an invite
+		knowsNobody := room.ID != newest && room.Online == 1                               // all computers that it knew are gone, and the stories have no mDNS
+		if isLeftOut || knowsNobody {
+			w.inviteToClub(inviter, d)
 		}
 		w.awaitInClub(d, newest)
 	}
 	w.talk(all...)
 	w.await(promiseToGoOn, func() error { return w.checkFinalEverywhere(all, newest) })
 	w.snoop(all...)
+	for _, d := range w.years.strayed {
+		w.quit(step{actor: d.name})
+	}
 	w.rest(step{args: []string{restPeriod.String()}})
 }
 

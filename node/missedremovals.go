@@ -1,0 +1,79 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	core "tertulia/ordering/room"
+)
+
+// repeatRemovals lets an administrator remove from successor the devices that were removed from old without the knowledge of the
+// offer's author (docs/protocol/continuing.md#following).
+func repeatRemovals(ctx context.Context, old, successor *replica.Room) (errs error) {
+	before, now := old.View(), successor.View()
+	offer := before.OfferOf(successor.ID, now.Creator())
+	if offer == nil || !now.Room.Admin {
+		return nil
+	}
+	for _, m := range before.Members {
+		d := m.Device
+		isExempt := d == now.Creator() || d == now.Origin.Device
+		if !m.Removed || !now.Member[d] || isExempt || !slices.Contains(offer.Kept, d) {
+			continue
+		}
+		isDue, err := isRemovalDue(ctx, old, successor, m)
+		if err == nil && isDue {
+			err = successor.Expel(ctx, d, now.TitleOf(d))
+		}
+		errs = errors.Join(errs, err)
+	}
+	return errs
+}
+
+// isRemovalDue reports whether the removal of m from old must be repeated in successor.
+func isRemovalDue(ctx context.Context, old, successor *replica.Room, m dag.Member) (bool, error) {
+	removal, err := replica.Inspect(ctx, old, func(c *core.Core) ordering.Ref {
+		at, _ := c.Graph().Removal(m.Device)
+		return at
+	})
+	if err != nil || removal == (ordering.Ref{}) || old.View().HasLeftBehind(removal.Origin.Device) {
+		return false, err
+	}
+	isInvitedAgain, err := replica.Inspect(ctx, successor, func(c *core.Core) bool { return c.Graph().EverWent(m.Device) })
+	if err != nil || isInvitedAgain {
+		return false, err
+	}
+	if !m.Unlinked {
+		return true, nil
+	}
+	// A device that followed before it was unlinked has admitted its replacement, which removes it. An earlier removal by this
+	// device would void that admission.
+	unlinking, _, err := old.Host.Store.Entry(ctx, old.ID, removal.EntryID)
+	if err != nil {
+		return false, err
+	}
+	hasFollowed, err := hasWrittenBefore(ctx, successor, m.Device, unlinking.WallMS)
+	return !hasFollowed, err
+}
+
+// hasWrittenBefore reports whether d began a chain in r before a time in Unix milliseconds.
+func hasWrittenBefore(ctx context.Context, r *replica.Room, d ordering.DeviceKey, wallMS int64) (bool, error) {
+	origins, err := replica.Inspect(ctx, r, func(c *core.Core) []ordering.Origin { return c.Graph().Have().Origins() })
+	if err != nil {
+		return false, err
+	}
+	for _, origin := range origins {
+		if origin.Device != d {
+			continue
+		}
+		first, _, err := r.Host.Store.Entry(ctx, r.ID, ordering.EntryID{Origin: origin, Seq: 1})
+		if err != nil || first.WallMS < wallMS {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}
