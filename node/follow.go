@@ -194,6 +194,7 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 func (n *Node) tendSuccessors(ctx context.Context) {
 	changes := n.host.Changes(ctx)
 	hasPhones := make(map[ordering.RoomID]bool) // the successors to which the phones have moved
+	removals := make(map[missedRemoval]bool)
 	mailboxes := mailing.NewSuccessors(n.host)
 	for isOpen := true; isOpen; _, isOpen = <-changes {
 		maps.DeleteFunc(hasPhones, func(id ordering.RoomID, _ bool) bool { return n.rooms.Predecessor(id) == nil })
@@ -206,7 +207,7 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 					err = old.SetFollowed(ctx, id, false)
 				case successor.View().Inside():
 					mailboxes.Announce(old, successor)
-					err = repeatRemovals(ctx, old, successor)
+					err = repeatRemovals(ctx, old, successor, removals)
 					if !hasPhones[id] {
 						hasPhones[id] = true
 						err = errors.Join(err, n.phones.Move(ctx, old, successor))

@@ -11,9 +11,16 @@ import (
 	core "tertulia/ordering/room"
 )
 
+// missedRemoval identifies a device that is to be removed from a successor.
+type missedRemoval struct {
+	successor ordering.RoomID
+	device    ordering.DeviceKey
+}
+
 // repeatRemovals lets an administrator remove from successor the devices that were removed from old without the knowledge of the
-// offer's author (docs/protocol/continuing.md#following).
-func repeatRemovals(ctx context.Context, old, successor *replica.Room) (errs error) {
+// offer's author (docs/protocol/continuing.md#following). tried records the attempts, so that a decision without effect is not
+// repeated.
+func repeatRemovals(ctx context.Context, old, successor *replica.Room, tried map[missedRemoval]bool) (errs error) {
 	before, now := old.View(), successor.View()
 	offer := before.OfferOf(successor.ID, now.Creator())
 	if offer == nil || !now.Room.Admin {
@@ -22,11 +29,13 @@ func repeatRemovals(ctx context.Context, old, successor *replica.Room) (errs err
 	for _, m := range before.Members {
 		d := m.Device
 		isExempt := d == now.Creator() || d == now.Origin.Device
-		if !m.Removed || !now.Member[d] || isExempt || !slices.Contains(offer.Kept, d) {
+		attempt := missedRemoval{successor.ID, d}
+		if !m.Removed || !now.Member[d] || isExempt || tried[attempt] || !slices.Contains(offer.Kept, d) {
 			continue
 		}
 		isDue, err := isRemovalDue(ctx, old, successor, m)
 		if err == nil && isDue {
+			tried[attempt] = true
 			err = successor.Expel(ctx, d, now.TitleOf(d))
 		}
 		errs = errors.Join(errs, err)
