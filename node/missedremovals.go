@@ -1,11 +1,13 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
@@ -33,7 +35,7 @@ func repeatRemovals(ctx context.Context, old, successor *replica.Room, tried map
 		if !m.Removed || !now.Member[d] || isExempt || tried[attempt] || !slices.Contains(offer.Kept, d) {
 			continue
 		}
-		isDue, err := isRemovalDue(ctx, old, successor, m)
+		isDue, err := isRemovalDue(ctx, old, successor, offer, m)
 		if err == nil && isDue {
 			tried[attempt] = true
 			err = successor.Expel(ctx, d, now.TitleOf(d))
@@ -44,7 +46,7 @@ func repeatRemovals(ctx context.Context, old, successor *replica.Room, tried map
 }
 
 // isRemovalDue reports whether the removal of m from old must be repeated in successor.
-func isRemovalDue(ctx context.Context, old, successor *replica.Room, m dag.Member) (bool, error) {
+func isRemovalDue(ctx context.Context, old, successor *replica.Room, offer *roomview.Offer, m dag.Member) (bool, error) {
 	removal, err := replica.Inspect(ctx, old, func(c *core.Core) ordering.Ref {
 		at, _ := c.Graph().Removal(m.Device)
 		return at
@@ -60,29 +62,30 @@ func isRemovalDue(ctx context.Context, old, successor *replica.Room, m dag.Membe
 		return true, nil
 	}
 	// A device that followed before it was unlinked has admitted its replacement, which removes it. An earlier removal by this
-	// device would void that admission.
+	// device would void that admission. That a device seems not to have followed proves nothing, because its entries may be missing.
 	unlinking, _, err := old.Host.Store.Entry(ctx, old.ID, removal.EntryID)
-	if err != nil {
-		return false, err
+	if err != nil || unlinking.WallMS < offer.WallMS {
+		return err == nil, err
 	}
-	hasFollowed, err := hasWrittenBefore(ctx, successor, m.Device, unlinking.WallMS)
-	return !hasFollowed, err
+	followedMS, err := firstWritten(ctx, successor, m.Device)
+	return followedMS > unlinking.WallMS, err
 }
 
-// hasWrittenBefore reports whether d began a chain in r before a time in Unix milliseconds.
-func hasWrittenBefore(ctx context.Context, r *replica.Room, d ordering.DeviceKey, wallMS int64) (bool, error) {
+// firstWritten returns the date of the first entry of d in r in Unix milliseconds, or 0 if this device has none.
+func firstWritten(ctx context.Context, r *replica.Room, d ordering.DeviceKey) (wallMS int64, err error) {
 	origins, err := replica.Inspect(ctx, r, func(c *core.Core) []ordering.Origin { return c.Graph().Have().Origins() })
 	if err != nil {
-		return false, err
+		return 0, err
 	}
 	for _, origin := range origins {
 		if origin.Device != d {
 			continue
 		}
 		first, _, err := r.Host.Store.Entry(ctx, r.ID, ordering.EntryID{Origin: origin, Seq: 1})
-		if err != nil || first.WallMS < wallMS {
-			return err == nil, err
+		if err != nil {
+			return 0, err
 		}
+		wallMS = min(cmp.Or(wallMS, first.WallMS), first.WallMS)
 	}
-	return false, nil
+	return wallMS, nil
 }
