@@ -113,8 +113,8 @@ func (v *View) groupPartnerDevices(firsts map[ordering.DeviceKey]ordering.Device
 
 // ownerOfAbsent returns the owner of a device that has not named its owner, if a linked device has claimed it.
 func (v *View) ownerOfAbsent(d ordering.DeviceKey) (owner storage.Author, known bool) {
-	if owner, isExpected := v.Expected[d]; isExpected {
-		return owner, true
+	if expected, isExpected := v.Expected[d]; isExpected {
+		return expected, true
 	}
 	claimant, isClaimed := v.Claimants[d]
 	if _, hasNamedOwner := v.Authors.Owner(d); hasNamedOwner || !isClaimed {
