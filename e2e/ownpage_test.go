@@ -430,7 +430,7 @@ func TestTheOwnerInvitesAdmitsAndRevokesFromThePage(t *testing.T) {
 	before, err := node.Invites(t.Context(), "lobby")
 	must(t, err)
 	s.inRoomMenu("Active invites")
-	s.sees(openDialog.with(wording("Joined: 2")))
+	s.sees(openDialog.with(wording("Joined: 1"))) // the invite from before the rule is not used again
 	s.looks("invites")
 	s.do("evaluate", `document.querySelector("[role=dialog] .choice").click()`)
 	s.confirms("Invite link", "Revoke")
