@@ -498,6 +498,7 @@ func TestPhoneKeepsPendingMessagesInViewAndCanForgetItsIdentity(t *testing.T) {
 	p.do("seesInView", row("No view").with(named("img", "Waiting to be sent")))
 	h.laptop.plug(true)
 	p.showsOnce("From the cellar", "No view", "unread 129")
+	p.taps(buttonFrom("Newest messages")) // the page has returned to the unread messages
 	p.do("seesInView", row("No view").with(wording("No view")))
 	if fit := ask[string](p, "evaluate", `getComputedStyle(document.querySelector("img[alt='sunset.jpg']")).objectFit`); fit != "cover" {
 		t.Errorf("the photo is drawn with object-fit: %s", fit)
