@@ -32,7 +32,8 @@ func repeatRemovals(ctx context.Context, old, successor *replica.Room, tried map
 		d := m.Device
 		isExempt := d == now.Creator() || d == now.Origin.Device
 		attempt := missedRemoval{successor.ID, d}
-		if !m.Removed || !now.Member[d] || isExempt || tried[attempt] || !slices.Contains(offer.Kept, d) {
+		isMissed := m.Removed && now.Member[d] && slices.Contains(offer.Kept, d)
+		if !isMissed || isExempt || tried[attempt] {
 			continue
 		}
 		isDue, err := isRemovalDue(ctx, old, successor, offer, m)

@@ -124,7 +124,8 @@ func (ds *Devices) readCarried(ctx context.Context) error {
 		sender, _ := devicebook.ID(digits)
 		l, err := ds.unseal(sealed, sender)
 		b := ds.Book()
-		isEarly := err == nil && len(b) > 0 && b.NameOf(sender) == "" && !b.WasRemoved(sender)
+		isUnknownSender := b.NameOf(sender) == "" && !b.WasRemoved(sender)
+		isEarly := err == nil && len(b) > 0 && isUnknownSender
 		if isEarly && early < maxEarlyLetters {
 			early++
 			continue

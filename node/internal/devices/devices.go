@@ -178,7 +178,8 @@ func (ds *Devices) groupsAt(d ordering.DeviceKey) (groups chat.Progress) {
 	for _, r := range ds.rooms.All() {
 		v := r.View()
 		isCurrent := isStaying(v) || v.Room.State == chat.Joining && !v.Leaving
-		if !isCurrent || v.Private() || v.IsContinued() || r.IsArchive() {
+		isListedGroup := !v.Private() && !v.IsContinued() && !r.IsArchive()
+		if !isCurrent || !isListedGroup {
 			continue
 		}
 		groups.Want++

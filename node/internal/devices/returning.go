@@ -143,7 +143,7 @@ func (ds *Devices) followAdmission(ctx context.Context, member ordering.DeviceKe
 	return ds.join(ctx, ds.Book(), []string{l.String()})
 }
 
-// wasJustLinked reports whether this device has got the book b by being linked within the last minute.
+// wasJustLinked reports whether this device was linked within the last minute, so that its device book b is still current.
 func (ds *Devices) wasJustLinked(b devicebook.Book) bool {
 	return slices.ContainsFunc(b.Linked(), func(d devicebook.Device) bool {
 		return d.Key == ds.host.Device && ds.host.Since(d.Since).Abs() < time.Minute

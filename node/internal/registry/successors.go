@@ -68,7 +68,8 @@ func (g *Registry) LeftBehindIn(v *roomview.View, sinceMS int64) (devices []orde
 				owner, _ := old.OwnerOf(d)
 				isOfPartner := v.Pair.Kind == chat.Direct && owner.Person == v.Pair.Other && !v.Former(d)
 				isBack := successor.View().Inside() && successor.View().Member[d]
-				if (v.Member[d] || isOfPartner) && !isBack && !slices.Contains(devices, d) {
+				isInRoom := v.Member[d] || isOfPartner
+				if isInRoom && !isBack && !slices.Contains(devices, d) {
 					devices = append(devices, d)
 				}
 			}

@@ -28,7 +28,7 @@ func (e *Editor) Texts() map[string]string {
 	return texts
 }
 
-// ReplaceText sets the unsent text of a room, which need not be open. An edit of a message goes on.
+// ReplaceText sets the unsent text of a room, which need not be open. During an edit, it sets the text that returns afterwards.
 func (e *Editor) ReplaceText(room, text string) {
 	switch d := e.Drafts[room]; {
 	case room == e.shown.Room && e.Reply.To.Edits:
@@ -44,7 +44,7 @@ func (e *Editor) ReplaceText(room, text string) {
 	}
 }
 
-// EndReply makes the draft of a room, which need not be open, a message that answers none. An edit of a message goes on.
+// EndReply removes the reply target from the draft of a room, which need not be open. It does not cancel an edit.
 func (e *Editor) EndReply(room string) {
 	switch d := e.Drafts[room]; {
 	case room == e.shown.Room && !e.Reply.To.Edits:
