@@ -16,11 +16,12 @@ const (
 	electionRetryDelay = 500 * time.Millisecond // retry delay when no voter can lead (B4)
 )
 
-// A voter that has found nobody eligible for giveUpAfter stops asking. It asks again when a voter becomes eligible, or
-// after gaveUpRetryDelay as a fallback (B4).
+// A voter whose election has made no progress for giveUpAfter resumes it as soon as the eligible voters or their logs change.
+// Otherwise it repeats a round only after one of the retry delays (B4).
 const (
-	giveUpAfter      = time.Minute
-	gaveUpRetryDelay = time.Hour
+	giveUpAfter       = time.Minute
+	stalledRetryDelay = time.Minute // some voter seems eligible, but does not win
+	gaveUpRetryDelay  = time.Hour   // no voter is eligible
 )
 
 // electionState is the state of an election, while there is no leader.
@@ -35,7 +36,14 @@ type electionState struct {
 	votedTerm uint64    // the last term in which it voted for another replica
 	votedAt   time.Time // time of that vote; reset once a leader is reachable
 
-	noneEligibleSince time.Time // zero while this replica hears an eligible voter, or is one
+	contenders []contender // the eligible voters that this replica hears, and the replica itself if it is eligible
+	changedAt  time.Time   // when the election began, or contenders last changed
+}
+
+// contender is the state of an eligible voter on which the outcome of an election depends.
+type contender struct {
+	origin                    ordering.Origin
+	term, lastTerm, lastIndex uint64
 }
 
 type phase uint8
@@ -46,7 +54,7 @@ const (
 	awaitingLeader              // got OK or ALIVE: a leader must appear within T_co
 	campaigning                 // requesting votes, for at most T_camp
 	pausing                     // backing off: we lost, voted for a peer, or no voter can lead
-	awaitingVoters              // no voter has been eligible for a long time
+	stalled                     // the election has made no progress for giveUpAfter
 )
 
 // elect advances the election. Call it while no leader is reachable. See startRound for the algorithm.
@@ -60,7 +68,7 @@ func (b *Bully) elect(s *Input) {
 		b.campaignTerm = s.Term
 		b.enter(campaigning, s.Now.Add(campaignWait+4*b.rtt(s)))
 	}
-	b.trackEligible(s)
+	b.trackContenders(s)
 	b.advance(s)
 	// Do not campaign against the candidate that we just voted for (B6).
 	if yields := b.votedAt.Add(campaignWait + 4*b.rtt(s)); s.Voted && s.Role == Follower && s.Now.Before(yields) {
@@ -82,16 +90,22 @@ func (b *Bully) trackVote(s *Input, first bool) {
 	}
 }
 
-// trackEligible records since when no voter is eligible.
-func (b *Bully) trackEligible(s *Input) {
-	isEligible := func(v Voter) bool { return v.Eligible && (v.Heard || v.Origin == b.cfg.Self) }
-	switch {
-	case slices.ContainsFunc(s.Voters, isEligible):
-		b.noneEligibleSince = time.Time{}
-	case b.noneEligibleSince.IsZero():
-		b.noneEligibleSince = s.Now
+// trackContenders records when the eligible voters, their logs or the term last changed.
+func (b *Bully) trackContenders(s *Input) {
+	var current []contender
+	for i := range s.Voters {
+		v := &s.Voters[i]
+		if v.Eligible && (v.Heard || v.Origin == b.cfg.Self) {
+			lastTerm, lastIndex := b.lastEntry(s, v)
+			current = append(current, contender{v.Origin, s.Term, lastTerm, lastIndex})
+		}
+	}
+	if b.changedAt.IsZero() || !slices.Equal(current, b.contenders) {
+		b.contenders, b.changedAt = current, s.Now
 	}
 }
+
+func (b *Bully) isStalled(s *Input) bool { return s.Now.Sub(b.changedAt) >= giveUpAfter }
 
 // advance ends the current phase if it has timed out or is no longer needed.
 func (b *Bully) advance(s *Input) {
@@ -118,8 +132,8 @@ func (b *Bully) advance(s *Input) {
 		if over {
 			b.phase = idle
 		}
-	case awaitingVoters:
-		if over || b.noneEligibleSince.IsZero() {
+	case stalled:
+		if over || !b.isStalled(s) {
 			b.phase = idle
 		}
 	}
@@ -149,21 +163,24 @@ func (b *Bully) startRound(s *Input) {
 	case b.cfg.Self: // step 2
 		b.campaign(s)
 	case ordering.Origin{}: // no voter can lead, so retry later
-		b.retryLater(s)
+		b.retryAfter(s, electionRetryDelay+Lag(b.rtt(s)))
 	default: // step 3
 		b.target = t
 		b.enter(awaitingOK, s.Now.Add(okWait+2*min(s.voter(t).RTT, MaxRTT)))
 	}
 }
 
-// retryLater schedules the next round after one in which no voter could lead.
-func (b *Bully) retryLater(s *Input) {
+// retryAfter schedules the next round after one that has produced no leader. A stalled election waits longer than delay.
+func (b *Bully) retryAfter(s *Input, delay time.Duration) {
 	b.restoreTargets()
-	if since := b.noneEligibleSince; !since.IsZero() && s.Now.Sub(since) >= giveUpAfter {
-		b.enter(awaitingVoters, s.Now.Add(gaveUpRetryDelay))
-		return
+	switch {
+	case !b.isStalled(s):
+		b.enter(pausing, s.Now.Add(delay))
+	case len(b.contenders) > 0:
+		b.enter(stalled, s.Now.Add(stalledRetryDelay))
+	default:
+		b.enter(stalled, s.Now.Add(gaveUpRetryDelay))
 	}
-	b.enter(pausing, s.Now.Add(electionRetryDelay+Lag(b.rtt(s))))
 }
 
 // campaign asks the control log to request votes, and waits up to T_camp for the result.
@@ -270,8 +287,7 @@ func (b *Bully) awaitLeader(s *Input) {
 func (b *Bully) pause(s *Input) {
 	jitter := time.Duration(b.random() % uint64(rankPause))
 	perRank := rankPause + Lag(b.rtt(s))
-	b.enter(pausing, s.Now.Add(time.Duration(b.above(s))*perRank+jitter+1))
-	b.restoreTargets()
+	b.retryAfter(s, time.Duration(b.above(s))*perRank+jitter+1)
 }
 
 // above returns how many voters rank above this one.
@@ -293,7 +309,7 @@ func (b *Bully) restoreTargets() {
 }
 
 func (b *Bully) endElection() {
-	b.phase, b.noneEligibleSince = idle, time.Time{}
+	b.phase, b.changedAt = idle, time.Time{}
 	for _, p := range b.peers {
 		p.dropped, p.reported = false, false
 	}

@@ -333,6 +333,13 @@ var patches = []struct {
 		wrong: "return false",
 		scene: "p11_recovery_travels",
 	},
+	{
+		bug:   "B4: an election never slows down while a voter seems eligible",
+		file:  "../election/elect.go",
+		right: "b.enter(stalled, s.Now.Add(stalledRetryDelay))",
+		wrong: "b.enter(pausing, s.Now.Add(delay))",
+		scene: "b04_stalled_election",
+	},
 }
 
 func TestScenesDetectEachPatch(t *testing.T) {
