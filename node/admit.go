@@ -21,7 +21,10 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	if r != nil && r.View().Merged() && n.people.Linked.Has(d) {
 		return wire.JoinReply{Refused: wire.RefusedMerged}
 	}
-	if r == nil || !n.answersJoins(r) || r.View().RefusesToAdmit(req.Origin.Device) {
+	if r == nil || !n.answersJoins(r) {
+		return wire.JoinReply{Refused: wire.RefusedNotMember}
+	}
+	if v := r.View(); v.RefusesToAdmit(req.Origin.Device) || v.HasLeftBehind(req.Origin.Device) {
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
 	}
 	if req.Declined {

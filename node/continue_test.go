@@ -1,6 +1,7 @@
 package node
 
 import (
+	"crypto/ed25519"
 	"bytes"
 	"fmt"
 	"slices"
@@ -10,7 +11,9 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/earlier"
+	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
+	"tertulia/p2p/wire"
 )
 
 func (r *rig) continues(without ...string) chat.Room {
@@ -124,6 +127,25 @@ func TestAComputerThatWasLeftBehindGetsIntoTheSuccessorByNoLink(t *testing.T) {
 			if room := r.state(successor.ID); room.State == chat.Joined || room.Total > 0 {
 				t.Errorf("%s has %+v", r.NodeID(), room)
 			}
+		}
+	})
+}
+
+func TestFollowerGivesNoKeysOfTheOldRoomToAComputerThatWasLeftBehind(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		link := invite.Link{Room: ana.inner().ID} // a member is welcomed with any secret
+		req := wire.JoinRequest{Room: link.Room, Invite: link.PublicKey(), Origin: ana.host.Origin(), Name: "laptop"}
+		copy(req.Proof[:], ed25519.Sign(link.Key(), replica.JoinProof(req, bob.host.Device)))
+		ask := func() wire.JoinReply { return handler{bob.Node}.AdmitJoin(t.Context(), ana.host.Device, req) }
+		if reply := ask(); len(reply.Keys) == 0 {
+			t.Fatalf("a member is refused with %q", reply.Refused)
+		}
+		bob.continues("Ana")
+		if reply := ask(); reply.Refused != wire.RefusedNotMember || len(reply.Keys) > 0 {
+			t.Errorf("the answer is %q, with %d keys", reply.Refused, len(reply.Keys))
 		}
 	})
 }

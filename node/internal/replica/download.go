@@ -56,7 +56,7 @@ func (j *joining) CheckProgress(now time.Time) {
 	case fetched && !member: // only the Admit entry is missing
 		stall = rejoinStall<<min(j.stalls, maxStalls) + j.state.core.ReplyLag()
 	case dropped:
-		stall = rejoinStall + election.ReplyLag(j.Host.Net.TimeoutRTT(j.state.meta.Via))
+		stall = rejoinStall<<min(j.stalls, maxStalls) + election.ReplyLag(j.Host.Net.TimeoutRTT(j.state.meta.Via))
 	case !member && len(j.peers) > 0: // a mailbox may hold an Admit entry that this device refuses
 		stall = max(joinStall, rejoinStall<<min(2*j.stalls, maxStalls))
 	}

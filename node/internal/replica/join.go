@@ -35,7 +35,8 @@ const (
 	// approvalPatience is how long a newcomer retries at approvalPollInterval once it reaches a member. After that it
 	// backs off, because an approval may take days.
 	approvalPatience = 3 * time.Minute
-	// storedRequestInterval is the retry delay for a request that the members have stored, while no connection changes.
+	// storedRequestInterval is the retry delay while no connection changes, for a request that the members have stored or that
+	// has reached only devices which admit nobody.
 	storedRequestInterval = time.Minute
 )
 
@@ -230,7 +231,8 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		case <-time.After(pause):
 		case <-news:
 		}
-		if reply.Kept && pause == joinMaxDelay && !j.waitWhileUnchanged(current, connections) {
+		isLasting := reply.Kept || reply.Refused == wire.RefusedNotMember
+		if isLasting && pause == joinMaxDelay && !j.waitWhileUnchanged(current, connections) {
 			return true
 		}
 		pause = backoff.Double(pause, joinMaxDelay)

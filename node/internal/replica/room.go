@@ -225,6 +225,7 @@ func (r *Room) buildComponents() {
 		Host:     r.Host,
 		Siblings: r.Siblings,
 		Log:      r.Log,
+		View:     r.View,
 		state:    r.shared,
 		calls:    r.calls,
 		keys:     r.keys,

@@ -132,6 +132,7 @@ type transfers struct {
 	Host     *host.Host
 	Siblings siblings
 	Log      *slog.Logger
+	View     func() *roomview.View
 	state    *shared
 	calls    *callQueue
 	keys     *keys
@@ -332,6 +333,9 @@ func (t *transfers) sendByPeer(envelopes []core.Envelope) {
 	var recipients []ordering.DeviceKey
 	messages := make(map[ordering.DeviceKey][]ordering.Message)
 	for _, e := range envelopes {
+		if isRelayOfLeftBehind(t.View(), e.Msg) {
+			continue
+		}
 		if messages[e.To] == nil {
 			recipients = append(recipients, e.To)
 		}
@@ -340,6 +344,13 @@ func (t *transfers) sendByPeer(envelopes []core.Envelope) {
 	for _, d := range recipients {
 		t.Host.Net.SendAll(d, t.ID, messages[d]...)
 	}
+}
+
+// isRelayOfLeftBehind reports whether m is relayed from or to a device that the user has left behind. Such a path would keep
+// the room busy, because a leader does not rest while it hears a voter only through others.
+func isRelayOfLeftBehind(v *roomview.View, m ordering.Message) bool {
+	relay, isRelay := m.(*ordering.Relay)
+	return isRelay && (v.HasLeftBehind(relay.From) || v.HasLeftBehind(relay.To))
 }
 
 // HandleMessage handles a protocol message from the peer d. It is called on that peer's goroutine.
@@ -352,6 +363,9 @@ func (r *Room) HandleMessage(d ordering.DeviceKey, m ordering.Message) {
 		if push, ok := m.(*ordering.Push); !ok || !r.handleIntroduction(d, push.Run) {
 			r.Host.Count(ordering.NotMember)
 		}
+		return
+	}
+	if isRelayOfLeftBehind(r.View(), m) {
 		return
 	}
 	switch m := m.(type) {

@@ -393,9 +393,6 @@ func (w *world) endYears() {
 	w.talk(all...)
 	w.await(promiseToGoOn, func() error { return w.checkFinalEverywhere(all, newest) })
 	w.snoop(all...)
-	for _, d := range w.years.strayed {
-		w.quit(step{actor: d.name})
-	}
 	w.rest(step{args: []string{restPeriod.String()}})
 }
 
