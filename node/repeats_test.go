@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 	"testing"
@@ -97,6 +98,29 @@ func TestChangesAndRepliesToEitherCopyOfAResentMessageCount(t *testing.T) {
 			}
 			if slices.ContainsFunc(nodes[actor].history(), func(m chat.Message) bool { return m.Text == "spam" }) {
 				t.Error("the message that was deleted on this computer is back")
+			}
+		})
+	}
+}
+
+func TestImportAppliesChangesToEitherCopyOfAResentMessage(t *testing.T) {
+	t.Parallel()
+	for actor := range 2 {
+		inVirtualTime(t, func(t *testing.T) {
+			nodes := resentApart(t, actor, []string{"come at 3"}, func(at *rig, kim *phone, ids []string) {
+				must(at.Send(kim.ctx, chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: ids[0], Text: "come at 8"}))(t)
+			})
+			switchOn(nodes...)
+			caughtUp(nodes...)
+			ana := nodes[0]
+			archive, _, err := ana.Import(t.Context(), "copy", bytes.NewReader(bytes.Join(ana.exported(lobby), []byte("\n"))))
+			ana.succeeds(err)
+			var texts []string
+			for _, m := range must(ana.Page(t.Context(), chat.PageQuery{Room: archive.ID, Limit: chat.MaxPage}))(t).Messages {
+				texts = append(texts, m.Text)
+			}
+			if !slices.Contains(texts, "come at 8") || slices.Contains(texts, "come at 3") {
+				t.Errorf("the archive shows %q", texts)
 			}
 		})
 	}

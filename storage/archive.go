@@ -28,6 +28,7 @@ func (s *Store) AppendArchived(ctx context.Context, w *Write) error {
 				arrivedMS: now,
 				emitted:   &w.Finals[i],
 			}
+			r.stamp = stampOf(x.Entry.Client, x.Line)
 			for seq := spareSeqs + r.emitted.Index; t.insert(room, &r) == 0 && t.Err == nil; seq++ {
 				e := *x.Entry
 				e.Seq = seq

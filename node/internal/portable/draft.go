@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 
+	"tertulia/internal/clientid"
 	"tertulia/node/archive"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/naming"
@@ -57,6 +58,11 @@ func (d *draft) add(ctx context.Context, l *SavedLine, file *ordering.File) erro
 	if l.Unreadable && l.Sender != "" { // its text was erased
 		line.Sender, line.Readable = naming.Shown(l.Sender, s.Origin.Tag()), true
 	}
+	if l.hiddenTarget != nil && isOrdinary(s) {
+		if err := d.redirect(ctx, line, l.hiddenTarget); err != nil {
+			return err
+		}
+	}
 	e := ordering.Entry{
 		Origin: s.Origin,
 		Seq:    s.Seq,
@@ -70,6 +76,24 @@ func (d *draft) add(ctx context.Context, l *SavedLine, file *ordering.File) erro
 		e.Body = s.Body
 	}
 	return d.put(ctx, &l.Line, e, line)
+}
+
+// isOrdinary reports whether e applies to any copy of a message. Moves of cards and the lines that nodes write name one copy.
+func isOrdinary(e *ordering.Entry) bool {
+	purpose, _ := clientid.Parse(e.Kind, e.Client.ID)
+	return purpose == clientid.None && !e.Kind.IsMove(e.Client.ID)
+}
+
+// redirect points line at the shown copy of the message with the given stamp, as the room's members do.
+func (d *draft) redirect(ctx context.Context, line *storage.Line, stamp *ordering.Stamp) error {
+	if err := d.commit(ctx); err != nil {
+		return err
+	}
+	shown, found, err := d.store.Client(ctx, d.meta.ID, stamp.Key, stamp.ID)
+	if found && shown.ClientHash == stamp.Hash {
+		line.ReplyTo = &shown.ID
+	}
+	return err
 }
 
 // copy adds a line of another archive.

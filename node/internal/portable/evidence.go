@@ -28,6 +28,7 @@ type signedChain struct {
 	end     ordering.Ref      // the last entry
 	forked  bool              // there are several branches
 	entries []*ordering.Entry // entries after the origin's last checked line
+	hidden  []*ordering.Entry // the messages before that line that have no record, such as repeats (L7)
 }
 
 // checkLine is like check, but also verifies the line's digest.
@@ -143,10 +144,33 @@ func (ev *verifier) entry(r *archive.Record) (found *ordering.Entry) {
 			found = e
 		}
 	}
-	if found != nil {
-		c.entries = slices.DeleteFunc(c.entries, func(e *ordering.Entry) bool { return e.Seq <= seq })
+	if found == nil {
+		return nil
 	}
+	for _, e := range c.entries {
+		if e.Seq < seq && e.Kind.Said() {
+			c.hidden = append(c.hidden, e)
+		}
+	}
+	c.entries = slices.DeleteFunc(c.entries, func(e *ordering.Entry) bool { return e.Seq <= seq })
 	return found
+}
+
+// hiddenTarget returns the stamp of the message that p answers or changes, if that message has no record. Otherwise it returns nil.
+func (ev *verifier) hiddenTarget(p *ordering.Payload) *ordering.Stamp {
+	if p == nil || p.ReplyTo == nil {
+		return nil
+	}
+	c := ev.chains[ordering.OriginTag(p.ReplyTo.Origin)]
+	if c == nil {
+		return nil
+	}
+	for _, list := range [][]*ordering.Entry{c.hidden, c.entries} {
+		if i := slices.IndexFunc(list, func(e *ordering.Entry) bool { return e.ID() == *p.ReplyTo }); i >= 0 {
+			return list[i].Client
+		}
+	}
+	return nil
 }
 
 // checkWords checks a record's type, sender, text and other visible fields against the signed entry.

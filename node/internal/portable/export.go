@@ -190,10 +190,7 @@ func (x *Exporter) rest(ctx context.Context) iter.Seq2[ordering.Run, error] {
 		}
 		var wants []ordering.Want
 		for _, o := range origins {
-			c := x.chains[o]
-			if c == nil {
-				c = &exportedChain{}
-			}
+			c := x.chainOf(o)
 			for _, run := range c.ahead {
 				if !yield(run, nil) {
 					return
@@ -208,11 +205,7 @@ func (x *Exporter) rest(ctx context.Context) iter.Seq2[ordering.Run, error] {
 // Line returns the export record for row. It includes the author's runs up to that row that were not exported
 // before.
 func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
-	c := x.chains[row.ID.Origin]
-	if c == nil {
-		c = &exportedChain{}
-		x.chains[row.ID.Origin] = c
-	}
+	c := x.chainOf(row.ID.Origin)
 	runs, err := c.upTo(ctx, x, row)
 	if err != nil {
 		return Line{}, err
@@ -253,11 +246,41 @@ func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 		line.Signed, line.Bot = unsaid.Encode(), p.Bot
 		if p.ReplyTo != nil {
 			line.ReplyTo = p.ReplyTo.String()
+			proof, err := x.runsOfRepeat(ctx, *p.ReplyTo, row.Line.ReplyTo)
+			if err != nil {
+				return Line{}, err
+			}
+			line.Runs = append(line.Runs, proof...)
 		}
 	}
 	line.Sender, line.Message = signedText(e, p)
 	line.said = entrytext.LineOf(e, p)
 	return line, nil
+}
+
+func (x *Exporter) chainOf(o ordering.Origin) *exportedChain {
+	if x.chains[o] == nil {
+		x.chains[o] = &exportedChain{}
+	}
+	return x.chains[o]
+}
+
+// runsOfRepeat returns the runs up to the entry that a line names, if the line applies to another copy of that message and the
+// runs were not exported yet. An import finds the shown copy by the stamp of that entry.
+func (x *Exporter) runsOfRepeat(ctx context.Context, named ordering.EntryID, applied *ordering.EntryID) ([][]byte, error) {
+	if applied == nil || *applied == named {
+		return nil, nil
+	}
+	c := x.chainOf(named.Origin)
+	isExported := named.Seq <= c.read && (len(c.ahead) == 0 || named.Seq < c.ahead[0].First().Seq)
+	if isExported {
+		return nil, nil
+	}
+	repeat, _, err := x.store.Entry(ctx, x.room.ID, named)
+	if err != nil {
+		return nil, err
+	}
+	return c.upTo(ctx, x, storage.Row{ID: named, Hash: repeat.Hash()})
 }
 
 // omitsContent reports whether the content of row is erased, dismissed or withheld, and so must not be exported.

@@ -22,6 +22,8 @@ type SavedLine struct {
 	archive.Line
 	Entry   *ordering.Entry // the signed entry; nil in files from other programs
 	payload *ordering.Payload
+	// hiddenTarget is the stamp of the message that the line answers or changes, if the line names a copy that is not shown.
+	hiddenTarget *ordering.Stamp
 }
 
 const year10000 = 253_402_300_800 // in seconds since 1970
@@ -84,6 +86,7 @@ func Check(lines iter.Seq2[archive.Line, error]) iter.Seq2[SavedLine, error] {
 			case err != nil:
 			case signed:
 				l.Entry, l.payload, err = ev.checkLine(&line)
+				l.hiddenTarget = ev.hiddenTarget(l.payload)
 			case line.Timestamp < 0 || line.Timestamp >= year10000:
 				err = chat.Errorf(chat.CodeInvalid, "The timestamp of message %d must be in seconds since 1970.", index)
 			}
