@@ -400,6 +400,53 @@ func TestPhoneResendsATextThatFollowsAMessageOfARemovedMember(t *testing.T) {
 	ana.hearsFrom("Bia", "My order goes out on Monday")
 }
 
+func TestPhoneSendsAnewWhatOnlyARemovedMemberHasAndLeavesItsAddress(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up("--priority", "-1") // the vote stays with the first node
+	second.joins(h.host.command("invite"), "joined")
+	bruno := second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	isAt := func(address string) string {
+		origin, _, _ := strings.Cut(address, "/#")
+		return fmt.Sprintf(`location.origin === %q && /^#\w{32}$/.test(location.hash)`, origin)
+	}
+	bia := h.joins(h.address, "Bia")
+	bia.mayAsk(other)
+	bia.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	bia.movesAfter(100 * time.Millisecond)
+	h.host.kill()
+	bia.do("holds", isAt(other))
+	bia.movesAfter(100 * time.Millisecond)
+
+	bruno.writes("Who needs wax?")
+	bia.acts("Who needs wax?", "Reply")
+	bia.writes("I need two pounds")
+	bruno.hearsFrom("Bia", "I need two pounds")
+	bia.writes("Come at 3")
+	bruno.hearsFrom("Bia", "Come at 3")
+	bia.acts("Come at 3", "Edit")
+	bia.writes("Come at 8")
+	bia.sendsFile("Camera", sunset(t), "The lake")
+	bruno.hearsFrom("Bia", "The lake")
+	bia.showsOnce("Come at 8", "The lake")
+
+	second.kill()
+	h.host.up()
+	ana := h.host.attach("Ana")
+	bia.writes("Anybody there?")
+	ana.hearsFrom("Bia", "Anybody there?")
+	h.host.command("members", "remove", "lobby", "Bruno")
+	eventually(t, "the reply, the edited text and the photo are there once", func() bool {
+		history := h.host.command("history", "--tentative")
+		isOnce := func(text string) bool { return strings.Count(history, text) == 1 }
+		return isOnce("I need two pounds") && isOnce("Come at 8") && isOnce("The lake")
+	})
+	bia.do("holds", isAt(h.address))
+	bia.showsOnce("I need two pounds", "Come at 8", "The lake")
+}
+
 func TestPhoneUsersEditsAndDeletionsSurviveAResendToAnotherMember(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

@@ -68,7 +68,7 @@ func (p *webPage) reopens(address string) {
 }
 
 var (
-	noAnswer = saying("status", "The computer is not responding.")
+	noAnswer = saying("status", "The computer is off or cannot be reached.")
 	waiting  = named("img", "Waiting to be sent")
 )
 
@@ -197,7 +197,7 @@ func TestOwnersPageSwitchesConversationsOffline(t *testing.T) {
 
 	h.stop(p)
 	p.do("reload")
-	p.sees(named("navigation", "Conversations").with(wording("The computer is not responding.")))
+	p.sees(named("navigation", "Conversations").with(wording("The computer is off or cannot be reached.")))
 	p.picture("list")
 	p.taps(saying("button", "lobby"))
 	p.sees(row("A note in the lobby"))

@@ -82,6 +82,9 @@ func TestARepeatedUploadIsADuplicate(t *testing.T) {
 				if again, err := send(id, data); !again.Duplicate || again.ID != first[id] {
 					t.Errorf("%s again: %+v, %v", id, again, err)
 				}
+				if state := a.shown(first[id]).File.State; state != chat.FileHere {
+					t.Errorf("after its second upload, the state of %s is %q", id, state)
+				}
 			}
 			if _, err := send("long", all["long"][1:]+"y"); chat.CodeOf(err) != chat.CodeConflict {
 				t.Errorf("another file: %v", err)

@@ -73,7 +73,7 @@ func TestRemovalsMadeApartShareAnIDOnlyIfTheyRemoveTheSameMember(t *testing.T) {
 				for _, name := range names {
 					r.succeeds(r.RemoveMember(t.Context(), lobby, name))
 				}
-				ids = r.Removals(t.Context(), lobby)
+				ids, _ = r.Removals(t.Context(), lobby)
 			})
 			return ids
 		}

@@ -7,6 +7,7 @@ import (
 	"net"
 
 	"tertulia/chat"
+	"tertulia/ordering/dag"
 )
 
 // WebConfig says where the page for phones is served.
@@ -86,17 +87,28 @@ func (n *Node) OfflinePageServers(ctx context.Context, roomID string) []chat.Pag
 
 // Removals returns a short id for each removal of a member that this node knows in a room. The list is never nil. By
 // comparing two nodes' lists, a page notices that one of them would pass messages on to a removed member.
-func (n *Node) Removals(ctx context.Context, roomID string) []string {
-	const keyBytes = 4
-	ids := []string{}
+//
+// next is the id that a removal of this device would have. A page that finds it in another node's list sends the
+// messages again that only this device had.
+func (n *Node) Removals(ctx context.Context, roomID string) (ids []string, next string) {
+	ids = []string{}
 	r, err := n.rooms.Find(ctx, roomID)
 	if err != nil {
-		return ids
+		return ids, ""
 	}
+	own := dag.RemovalID{Device: n.host.Device}
 	for _, id := range r.View().RemovalIDs {
-		ids = append(ids, fmt.Sprintf("%x/%d", id.Device[:keyBytes], id.Earlier))
+		ids = append(ids, shortRemovalID(id))
+		if id.Device == own.Device {
+			own.Earlier++
+		}
 	}
-	return ids
+	return ids, shortRemovalID(own)
+}
+
+func shortRemovalID(id dag.RemovalID) string {
+	const keyBytes = 4
+	return fmt.Sprintf("%x/%d", id.Device[:keyBytes], id.Earlier)
 }
 
 // Members lists the devices that may write in a room.

@@ -151,7 +151,7 @@ func (d *display) sendFailoverServers(mailboxes []chat.Mailbox) {
 	isOnline := func(m chat.Mailbox) bool { return m.Online }
 	mailboxAway := len(mailboxes) > 0 && !slices.ContainsFunc(mailboxes, isOnline)
 	sameServers := slices.Equal(servers, d.others) && slices.Equal(offline, d.offline)
-	removals := d.node.Removals(d.ctx, d.RoomID)
+	removals, _ := d.node.Removals(d.ctx, d.RoomID)
 	if d.looks > 0 && sameServers && mailboxAway == d.mailboxAway && slices.Equal(removals, d.removals) {
 		return
 	}

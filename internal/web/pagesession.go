@@ -127,7 +127,7 @@ func (v *pageSession) serve(sessions *sync.Map, h *hello) error {
 		Notice:  v.expiryNotice(),
 	}
 	if !v.Mine {
-		in.Removals = v.node.Removals(v.ctx, v.RoomID)
+		in.Removals, in.NextRemoval = v.node.Removals(v.ctx, v.RoomID)
 	}
 	v.send(frame{Entered: &in, Now: time.Now().UnixMilli()})
 	v.display.adaptsBeats = h.SlowBeats

@@ -222,6 +222,8 @@ type entered struct {
 	Notice string `json:"notice,omitempty"`
 	// Without `Door.mine`: an id for each removal of a member that the node knows. Versions up to 0.4.0 leave it out.
 	Removals []string `json:"removals,omitzero"`
+	// With `removals`: the id that a removal of this node's own device would have.
+	NextRemoval string `json:"nextRemoval,omitempty"`
 }
 
 // refusal is an error in the reader's language.

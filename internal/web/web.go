@@ -43,7 +43,7 @@ type Node interface {
 	Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error)
 	PageServers(ctx context.Context, room string) []chat.PageServer
 	OfflinePageServers(ctx context.Context, room string) []chat.PageServer
-	Removals(ctx context.Context, room string) []string
+	Removals(ctx context.Context, room string) (ids []string, next string)
 	PageTunnels() <-chan chat.PageTunnel
 	ForwardsPages() bool
 	WebPeers() http.Handler

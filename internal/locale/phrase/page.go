@@ -6,7 +6,7 @@ const (
 	PageScript        = "This page needs JavaScript."
 	PageDamaged       = "This address is incomplete or has a typing error. Scan the code again."
 	PageWrongKey      = "The computer that answers is not the one that made this code. Ask for a new code."
-	PageNoAnswer      = "The computer is not responding. Check that you are on its Wi-Fi, with mobile data off, and that Tertulia is running there."
+	PageNoAnswer      = "The computer is off or cannot be reached. This page keeps trying. If the computer is on, check that you are on its Wi-Fi, with mobile data off."
 	PageNotRunning    = "Tertulia is not running on this computer. Run its command “open” again."
 	PageInviteNeeds   = "This link and its code need Tertulia on a computer."
 	PageFull          = "Too many people are connected to this computer. The page keeps trying."

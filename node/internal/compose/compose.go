@@ -180,7 +180,7 @@ func (s *Sender) firstUpload(
 	row, _, _ := s.host.Store.Client(ctx, r.ID, by, id) // the room repeats this lookup and reports any error
 	same, err := s.cache.Repeats(f, row.Line.File)
 	if same {
-		return row.Line.File, nil
+		return row.Line.File, s.cache.Recover(ctx, r, f, row.Line.File)
 	}
 	return f, err
 }

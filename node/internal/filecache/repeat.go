@@ -1,6 +1,10 @@
 package filecache
 
 import (
+	"context"
+	"io"
+
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
 	"tertulia/storage/files"
@@ -20,4 +24,31 @@ func (c *Cache) Repeats(f, earlier *ordering.File) (bool, error) {
 		return false, storage.FileError(c.host.Dir, err)
 	}
 	return same, nil
+}
+
+// Recover stores the file earlier from its second upload f, if this node has only the message. The node that took the first
+// upload may never return. The caller must have checked f with [Cache.Repeats].
+func (c *Cache) Recover(ctx context.Context, r *replica.Room, f, earlier *ordering.File) error {
+	id := files.ID(earlier.ID)
+	if c.Store.Has(id) {
+		return nil
+	}
+	if x := c.pendingFetch(id); x != nil {
+		x.cancel()
+		<-x.ended
+	}
+	upload, err := c.Store.Read(files.ID(f.ID))
+	if err != nil {
+		return storage.FileError(c.host.Dir, err)
+	}
+	defer upload.Close()
+	plain, err := upload.Plain(f.Key)
+	if err != nil {
+		return storage.FileError(c.host.Dir, err)
+	}
+	if err := c.Restore(ctx, earlier, io.NewSectionReader(plain, 0, upload.Size())); err != nil {
+		return err
+	}
+	c.ended(id, true, r)
+	return nil
 }

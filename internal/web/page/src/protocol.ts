@@ -275,6 +275,8 @@ export interface Entered {
   notice?: string;
   /** Without `Door.mine`: an id for each removal of a member that the node knows. Versions up to 0.4.0 leave it out. */
   removals?: string[];
+  /** With `removals`: the id that a removal of this node's own device would have. */
+  nextRemoval?: string;
 }
 
 /** Refusal is an error in the reader's language. */

@@ -13,8 +13,8 @@ import { eraseTexts } from "./compose";
 import { expireOffline } from "./expiry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
-import { allTaken, dropAll, dropTaken, flush, loadOutbox, sending, stopFollowing, unsent } from "./outbox";
-import { noteRemovals } from "./removals";
+import { allTaken, dropAll, flush, loadOutbox, sending, settle, stopResending, unsent } from "./outbox";
+import { isKnownRemoval, noteRemovals } from "./removals";
 import { hasRestored } from "./revisions";
 import { common, saved, savedInTab } from "./saved";
 import { reason, standalone, state, toast, touch, update } from "./state";
@@ -379,7 +379,8 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
     else if (frame.notify) void showNotification(frame.notify);
     else if (frame.others) {
       keepOthers(frame.others.servers ?? [], frame.others.mailboxAway);
-      if (noteRemovals(frame.others.removals)) stopFollowing();
+      noteRemovals(frame.others.removals);
+      if (state.online) settle();
       flush();
     } else rest();
   }
@@ -451,7 +452,7 @@ function movedTo(page: string): boolean {
 
 function keepName(name = wanted) {
   if (!name) return;
-  if (name !== saved.get("name")) dropTaken();
+  if (name !== saved.get("name")) stopResending();
   saved.set("name", name);
 }
 
@@ -465,7 +466,8 @@ function enter(channel: Channel, entered: Entered, host: string) {
   common.set("code", location.hash);
   if (!state.door?.mine) keepCode();
   last = channel.server;
-  if (noteRemovals(entered.removals)) stopFollowing();
+  noteRemovals(entered.removals);
+  if (channel.server === own) saved.set("ownRemoval", entered.nextRemoval);
   setLine({ channel, entered });
   if (entered.notice && !warned) toast(entered.notice);
   warned ||= !!entered.notice;
@@ -479,14 +481,16 @@ function enter(channel: Channel, entered: Entered, host: string) {
 }
 
 /**
- * Navigates to the fallback server's URL once the original node is unreachable, so that reloading works. After the original
- * node has answered, it is not probed again for as long as the fallback server lists it as online.
+ * Navigates to the fallback server's URL once the original node is unreachable or removed, so that reloading works. After the
+ * original node has answered, it is not probed again for as long as the fallback server lists it as online.
  */
 async function moveOver(channel: Channel) {
   let text = state.text; // a draft moves too, once it has stopped changing
   const isBusy = () => !!(state.about || state.sheet || state.at || wanted);
   const isServerBehind = () => state.lacked.length > 0 || hasRestored(state.rows); // a move would lose what the page knows
-  const calm = () => state.online && allTaken() && state.text === text && !isBusy() && !isServerBehind();
+  const isOwnRemoved = () => isKnownRemoval(saved.get("ownRemoval"));
+  const mayLeave = () => isOwnRemoved() || !isServerBehind();
+  const calm = () => state.online && allTaken() && state.text === text && !isBusy() && mayLeave();
   const isOwnOnline = (server: Server) => idOf(server) === idOf(own) && !server.mailbox && !server.offline;
   const listed = () => saved.get<Server[]>("others")?.some(isOwnOnline);
   for (let reachable = false; ;) {
@@ -494,7 +498,7 @@ async function moveOver(channel: Channel) {
     await sleep(moveMs());
     if (line?.channel !== channel) return;
     if (!calm() || (reachable && listed())) continue;
-    reachable = await answers(own);
+    reachable = !isOwnRemoved() && (await answers(own));
     if (!reachable && line?.channel === channel && calm()) return location.replace(addressAt(channel.server, secret, own));
   }
 }

@@ -4,11 +4,12 @@ import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { ask, line, temporary } from "../net/calls";
 import { sleep } from "../net/channel";
 import { pictureTypes, upload } from "../net/transfer";
-import type { Draft, Move, Refusal, Row, Tile } from "../protocol";
+import type { Draft, Move, Refusal, Row, Server, Tile } from "../protocol";
 import { t } from "../words";
 import { deleteBlob, getBlob, putBlob } from "./blobs";
 import { giveBack } from "./compose";
 import { miss } from "./missed";
+import { isKnownRemoval } from "./removals";
 import { forgetRevisionOf } from "./revisions";
 import { saved } from "./saved";
 import { reason, state, toast, update } from "./state";
@@ -16,8 +17,8 @@ import { reason, state, toast, update } from "./state";
 const maxWaiting = 200;
 const maxTaken = 100;
 /** How long an accepted text or deletion is resent to other nodes. Resending another change could undo a later one. */
-const keepTextMs = 24 * 3600_000;
-const keepChangeMs = 30_000;
+const resendTextMs = 24 * 3600_000;
+const resendChangeMs = 30_000;
 /** How long an accepted draft is shown as a placeholder if its row does not arrive. */
 const standInMs = 10_000;
 /** How long an accepted move is still applied optimistically, while the updated card is in transit. */
@@ -27,6 +28,8 @@ const answerMs = 400;
 const maxRetryMs = 8000;
 /** How long a draft waits for a node that has the message which the draft refers to or follows. */
 const awaitTargetMs = 7 * 24 * 3600_000;
+/** How long an accepted message is kept, in case the only node that has it is removed. */
+const keepMessageMs = 30 * 24 * 3600_000;
 export const idPrefix = "page-";
 export const newId = () => idPrefix + bytesToHex(randomBytes(16));
 
@@ -44,6 +47,12 @@ interface Stored {
   follows?: string;
   /** A node has refused to take the accepted draft again, because it lacks an earlier message. */
   held?: boolean;
+  /** The accepted message is not resent while its node is a member, because it is final there or a copy would differ. */
+  stays?: boolean;
+  /** The id of the removal that would take the node which has accepted the draft out of the room. */
+  lostWith?: string;
+  /** The draft is sent anew, because the node that had accepted it was removed. */
+  wasLost?: boolean;
 }
 
 export interface Item extends Stored {
@@ -62,8 +71,8 @@ let items: Item[] = [];
 let lastWritten = 0;
 const sendingIn = new Set<string>();
 
-function store({ draft, quote, title, file, tried, taken, follows, held }: Item) {
-  saved.set(`out/${draft.clientId}`, { draft, quote, title, file, tried, taken, follows, held });
+function store({ draft, quote, title, file, tried, taken, follows, held, stays, lostWith, wasLost }: Item) {
+  saved.set(`out/${draft.clientId}`, { draft, quote, title, file, tried, taken, follows, held, stays, lostWith, wasLost });
 }
 
 /** Loads the drafts stored by an earlier page load or by another tab. */
@@ -98,12 +107,22 @@ function undoes(change: Omit<Draft, "clientId" | "written">, earlier: Draft): bo
   return opposites[change.kind] === earlier.kind && change.replyTo === earlier.replyTo && change.text === earlier.text;
 }
 
-/** Forgets the earlier versions of a message that the user edits or deletes, so that they are neither resent nor shown again. */
-function forgetVersionsOf(key?: string) {
-  const row = state.rows.flatMap<Row | Tile>((row) => row.album?.tiles ?? row).find((row) => row.key === key);
+/** Applies an edit or a deletion to the kept draft of its message, so that the earlier text is neither resent nor shown again. */
+function forgetVersionsOf({ kind, replyTo, text }: Pick<Draft, "kind" | "replyTo" | "text">) {
+  const row = state.rows.flatMap<Row | Tile>((row) => row.album?.tiles ?? row).find((row) => row.key === replyTo);
   if (!row) return;
-  items.filter((item) => item.draft.clientId === row.clientId).forEach(drop);
   forgetRevisionOf(row);
+  const item = items.find((item) => item.draft.clientId === row.clientId);
+  if (!item) return;
+  if (kind === "deleted") return drop(item);
+  item.draft.text = text;
+  item.taken ??= Date.now(); // the row proves the acceptance, even if the node's answer was lost
+  leaveAtNode(item);
+}
+
+function leaveAtNode(item: Item) {
+  item.stays = true;
+  store(item);
 }
 
 /**
@@ -112,7 +131,7 @@ function forgetVersionsOf(key?: string) {
  */
 function newestTentative(room: string): string | undefined {
   if (room !== state.head.room) return undefined;
-  const canBeOvertaken = (row: Row) => row.kind === "message" && row.tail && !row.keptUntil && (!row.mine || isSafe(row));
+  const canBeOvertaken = (row: Row) => row.kind === "message" && row.tail && !row.keptUntil && (!row.mine || isReplicated(row));
   return state.rows.filter(canBeOvertaken).pop()?.key;
 }
 
@@ -132,7 +151,7 @@ export async function post(
     drop(undone);
     return true;
   }
-  if (what.kind === "deleted" || what.kind === "edited") forgetVersionsOf(what.replyTo);
+  if (what.kind === "deleted" || what.kind === "edited") forgetVersionsOf(what);
   lastWritten = Math.max(Date.now(), lastWritten + 1);
   const draft = { clientId: newId(), ...what, written: lastWritten };
   const item: Item = {
@@ -221,18 +240,16 @@ export function dropAll(): void {
   items.forEach(drop);
 }
 
-/** Forgets the accepted drafts when the user's name changes. A message contains the name, so a resent one would appear twice. */
-export function dropTaken(): void {
-  items.filter((item) => item.taken).forEach(drop);
+/** Stops resending the accepted drafts when the user's name changes. A message contains the name, so it would appear twice. */
+export function stopResending(): void {
+  items.filter((item) => item.taken).forEach(leaveAtNode);
 }
 
-/** Lets the texts be resent without the messages that they follow. Call it after a removal, because those may never arrive. */
-export function stopFollowing(): void {
-  for (const item of items.filter((item) => item.follows)) {
-    item.follows = undefined;
-    if (item.held) item.sentOn = undefined;
-    store(item);
-  }
+/** Treats a message as unsent again, because the node that had accepted it was removed. */
+function sendAnew(item: Item) {
+  const unaccepted = { taken: undefined, sentOn: undefined, progress: undefined, stays: false, held: false, hasRow: false };
+  Object.assign(item, unaccepted, { follows: undefined, lostWith: undefined, wasLost: true });
+  store(item);
 }
 
 /** Reports whether every draft has been accepted by a node and none is being resent. */
@@ -240,42 +257,59 @@ export const allTaken = () => !sending() && items.every((item) => item.taken);
 
 export const sending = () => sendingIn.size > 0;
 
-/**
- * Reports whether a row's draft is no longer needed. A read receipt does not prove that a second node has the message, because
- * the reader may sit at the node that serves this page. It suffices for a disappearing message, which must not stay here.
- */
-function isSafe(row: Row): boolean {
+/** Reports whether a second node has a row's message. A read receipt is no proof, because the reader may sit at the first node. */
+const isReplicated = (row: Row) => row.stand === 2;
+
+/** Reports whether a row's draft is no longer needed. */
+function isDone(row: Row): boolean {
+  const isFinal = !row.tail;
   const isRead = row.stand === 3;
-  return !row.tail || row.stand === 2 || (isRead && !!row.until);
+  const mustDisappear = (isRead && !!row.until) || (isFinal && !!row.keptUntil);
+  const hasOtherServers = !!saved.get<Server[]>("others")?.length;
+  return isReplicated(row) || !!row.deleted || mustDisappear || (isFinal && !hasOtherServers);
 }
 
-/** Returns how long an accepted draft is kept. A held one outlasts its wait, in case its first node never returns. */
-function keepMsOf({ draft, held }: Item): number {
-  if (held) return 2 * awaitTargetMs;
-  return draft.kind === "text" || draft.kind === "deleted" ? keepTextMs : keepChangeMs;
+/** Returns how long an accepted draft is kept. */
+function keepMsOf({ draft }: Item): number {
+  if (draft.kind === "text") return keepMessageMs;
+  return draft.kind === "deleted" ? resendTextMs : resendChangeMs;
 }
 
-/** Matches drafts to the node's rows, and drops those that are replicated, final or too old. */
+/**
+ * Matches drafts to the node's rows, and drops those that are replicated or too old. It queues the messages again that only a
+ * removed node is known to have.
+ */
 export function settle(): void {
   deleteCancelled();
   const spare = items.filter((item) => item.taken).slice(0, -maxTaken);
   for (const item of items) {
     const shows = ({ clientId }: { clientId?: string }) => clientId === item.draft.clientId;
     const row = state.rows.find((row) => shows(row) || row.album?.tiles.some(shows));
+    const isOld = item.taken && Date.now() - item.taken > keepMsOf(item);
+    if (isOld || spare.includes(item) || (row && isDone(row))) {
+      drop(item);
+      continue;
+    }
+    if (item.draft.kind === "text" && isKnownRemoval(item.lostWith)) sendAnew(item);
     item.hasRow ||= !!row;
-    const old = item.taken && Date.now() - item.taken > keepMsOf(item);
-    if (old || spare.includes(item) || (row && isSafe(row))) drop(item);
+    if (row && !row.tail && item.taken && !item.stays) leaveAtNode(item);
   }
 }
 
 /**
- * Reports whether a draft must be sent on the current connection. An accepted file is never resent: each node encrypts it with
- * another key, so the two messages would not be recognized as one. Nor is an accepted card: votes count only on one of its copies.
+ * Reports whether an accepted draft waits at its node instead of being resent. Each node encrypts a file with another key, so
+ * two copies would not be recognized as one message. Votes count only on one copy of a card.
  */
+function waitsAtNode({ taken, file, draft, stays, held }: Item): boolean {
+  if (!taken) return false;
+  const isOld = Date.now() - taken > (held ? 2 * awaitTargetMs : resendTextMs);
+  return !!(file || draft.card || stays) || isOld;
+}
+
+/** Reports whether a draft must be sent on the current connection. */
 function due(item: Item): boolean {
   if (!line || state.lacksRemoval || item.sentOn === line) return false;
-  const staysAtFirstNode = item.taken && (item.file || item.draft.card);
-  return !staysAtFirstNode && !followsPostponed(item);
+  return !waitsAtNode(item) && !followsPostponed(item);
 }
 
 /** Reports whether an earlier draft about the same message is postponed. If it were sent second, the older change would win. */
@@ -308,10 +342,11 @@ async function sendAll(lane: string) {
     if (!items.includes(item)) continue;
     if (!refusal) {
       failures = 0;
-      Object.assign(item, { sentOn: on, taken: item.taken ?? Date.now() });
+      Object.assign(item, { sentOn: on, taken: item.taken ?? Date.now(), lostWith: on?.entered.nextRemoval, wasLost: false });
       store(item);
       setTimeout(update, item.draft.move ? moveMs : standInMs);
-    } else if (awaitsTarget(item, refusal)) postpone(item, on);
+    } else if (item.wasLost && !temporary(refusal)) adaptLost(item, refusal);
+    else if (awaitsTarget(item, refusal)) postpone(item, on);
     else if (!temporary(refusal)) refuse(item, refusal);
     else if (on === line) {
       if (failures === 2 && refusal.code === "busy") toast(reason(refusal));
@@ -319,6 +354,17 @@ async function sendAll(lane: string) {
     }
   }
   sendingIn.delete(lane);
+}
+
+/** Handles the refusal of a message that is sent anew. */
+function adaptLost(item: Item, refusal: Refusal) {
+  const hasLostOriginal = refusal.missing && item.draft.replyTo;
+  const hasEarlierVersion = refusal.code === "conflict";
+  if (hasLostOriginal) {
+    item.draft.replyTo = undefined;
+    store(item);
+  } else if (hasEarlierVersion) drop(item);
+  else refuse(item, refusal);
 }
 
 const mayWait = ({ draft }: Item) => Date.now() - draft.written < awaitTargetMs;
