@@ -104,14 +104,15 @@ func (r *readState) readPartlyElsewhere(messages []chat.Message, firstUnread str
 
 // followMarks moves the divider down past the messages that the user has read on another device. Its marks can arrive
 // seconds after the messages, which may count as read here by then.
-func (r *readState) followMarks(messages []chat.Message, elsewhere *chat.Reader) {
-	first := r.firstUnread(messages)
+func (r *readState) followMarks(messages []chat.Message, room *chat.Room) {
+	first, elsewhere := r.firstUnread(messages), &room.ReadElsewhere
 	if first == "" || *elsewhere == (chat.Reader{}) {
 		return
 	}
 	below := messages[IndexOf(messages, first):]
 	i := slices.IndexFunc(below, func(m chat.Message) bool {
-		return countsAsUnread(&m) && !elsewhere.HasRead(m.ID, m.Index)
+		wasReadBefore := m.Arrival <= r.lineAt && m.ID != room.FirstUnread // newer messages can be ordered above it
+		return countsAsUnread(&m) && !wasReadBefore && !elsewhere.HasRead(m.ID, m.Index)
 	})
 	switch {
 	case i < 0:
@@ -212,7 +213,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.miss(f.Messages)
 	}
 	s.read.readPartlyElsewhere(f.Messages, room.FirstUnread)
-	s.read.followMarks(f.Messages, &room.ReadElsewhere)
+	s.read.followMarks(f.Messages, &room)
 	if !atEnd {
 		read = read[:s.lowest()+1]
 	}

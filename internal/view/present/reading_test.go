@@ -360,6 +360,21 @@ func TestDividerAboveABacklogGoesWhenTheMarksOfALinkedDeviceFollow(t *testing.T)
 	}
 }
 
+func TestDividerDoesNotMoveToMessagesThatWereReadHereBefore(t *testing.T) {
+	inserted, old := fakenode.Message(1, "Dan"), fakenode.Message(2, "Otto")
+	old.Arrival, inserted.Arrival = 10, 11
+	messages := []chat.Message{fakenode.Message(0, "Dan"), inserted, old}
+	for firstUnread, want := range map[string]string{"": "", old.ID: old.ID} {
+		var r readState
+		r.open(messages, inserted.ID)
+		room := chat.Room{FirstUnread: firstUnread, ReadElsewhere: chat.Reader{Beyond: chat.MessageSetOf(inserted.ID)}}
+		r.followMarks(messages, &room)
+		if got := r.firstUnread(messages); got != want {
+			t.Errorf("the divider is above %q, want %q", got, want)
+		}
+	}
+}
+
 func TestMessagesThatARefetchBringsAreReadOnlyIfTheFirstWasVisible(t *testing.T) {
 	const fetched = 12
 	for fitting, want := range map[int]bool{fetched: true, fetched - 1: false} {
