@@ -14,6 +14,34 @@ import (
 
 // These tests are about things that people do at the same time on computers that are apart.
 
+func TestRemovedDeviceRefusesItsOldInviteWithoutAnAdministrator(t *testing.T) {
+	t.Parallel()
+	for _, hasRemovalInGraph := range []bool{true, false} {
+		inVirtualTime(t, func(t *testing.T) {
+			all := acquainted(t, "Ana", "Bob")
+			ana, bob := all[0], all[1]
+			old := ana.invite(chat.InviteOptions{})
+			time.Sleep(meetingTime)
+			if !hasRemovalInGraph {
+				switchOff(bob)
+				ana.say("Bob misses this")
+			}
+			ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+			time.Sleep(meetingTime)
+			switchOff(ana)
+			if !hasRemovalInGraph {
+				meetBriefly(ana, bob)
+				switchOn(bob)
+			}
+			_, err := bob.JoinRoom(t.Context(), old)
+			wantCode(t, err, chat.CodeForbidden)
+
+			switchOn(ana)
+			bob.join(ana.invite(chat.InviteOptions{}))
+		})
+	}
+}
+
 func TestMessageOfARemovedMemberStaysOnceAnotherMemberHasShownIt(t *testing.T) {
 	t.Parallel()
 	for _, people := range [][]string{{"Ana", "Bob", "Cid", "Dan"}, {"Ana", "Bob", "Cid", "Dan", "Eva"}} {

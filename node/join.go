@@ -95,13 +95,18 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	case old != nil:
 		return chat.Room{}, errNoOffer(old)
 	}
+	l, unusable := readInvite(link, n.host.Now())
+	if r := n.rooms.Room(l.Room); r != nil && unusable == nil && !r.IsArchive() {
+		if err := r.CheckReturn(ctx, l); err != nil {
+			return chat.Room{}, err
+		}
+	}
 	room, err := n.useInvite(ctx, link)
 	if err != nil {
 		return room, err
 	}
 	id, _ := devicebook.ID(room.ID)
 	r := n.rooms.Room(id)
-	l, unusable := readInvite(link, n.host.Now())
 	if r != nil && unusable == nil && room.State == chat.Joined {
 		if err := r.SaveInvite(ctx, l); err != nil {
 			return room, err

@@ -10,7 +10,9 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/roomview"
+	"tertulia/node/invite"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -246,6 +248,22 @@ func (r *shared) isMember() bool { return r.keepsRoom() && r.core.Graph().IsMemb
 func (r *shared) keepsRoom() bool {
 	g := r.core.Graph()
 	return g.Keeps(r.device) && (r.removal == ordering.Ref{} || g.HoldsRef(r.removal))
+}
+
+// CheckReturn returns an error if this device was removed, and can tell that l is older than the removal. Only an
+// administrator could say so otherwise, and none may be online for days.
+func (r *Room) CheckReturn(ctx context.Context, l invite.Link) error {
+	return r.calls.do(ctx, func() error {
+		g := r.core.Graph()
+		removal, isRemoved := r.knownRemoval()
+		problem := g.CheckInvite(l.PublicKey(), r.device, r.device, 0)
+		isOutdated := problem == dag.Removed || !g.HoldsRef(removal) && problem != dag.UnknownInvite
+		if !isRemoved || !isOutdated {
+			return nil
+		}
+		return chat.Errorf(chat.CodeForbidden, "This invite was made before you were removed from %s.", r.meta.Name).
+			WithHint("Ask an administrator for a new invite.")
+	})
 }
 
 // isUnawareOfRemoval reports whether this device knows of its removal, and the member d lacks that entry. This device then
