@@ -57,7 +57,7 @@ func (j *joining) CheckProgress(now time.Time) {
 		stall = rejoinStall<<min(j.stalls, maxStalls) + j.state.core.ReplyLag()
 	case dropped:
 		stall = rejoinStall<<min(j.stalls, maxStalls) + election.ReplyLag(j.Host.Net.TimeoutRTT(j.state.meta.Via))
-	case !member && len(j.peers) > 0: // a mailbox may hold an Admit entry that this device refuses
+	case !member || len(j.peers) == 0: // this device may refuse a mailbox's Admit entry, or have blocked its admitter
 		stall = max(joinStall, rejoinStall<<min(2*j.stalls, maxStalls))
 	}
 	if until := now.Add(stall); j.StallAt.IsZero() || until.Before(j.StallAt) {

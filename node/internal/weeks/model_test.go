@@ -16,6 +16,7 @@ type model struct {
 	blocks  []*block
 	names   map[string]*revisions // the new names of each person
 
+	firstShown map[string]time.Time // by the id of a line; its own date may come from a wrong clock
 	crashes    []interval
 	reunitedAt time.Time
 	recovered  bool // somebody has recovered a room that had lost its voters

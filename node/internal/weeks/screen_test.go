@@ -88,6 +88,9 @@ func (s *screen) readLines() {
 	s.lines = page.Messages
 	query := chat.CardQuery{Room: s.model.id}
 	for _, line := range s.lines {
+		if s.world.firstShown[line.ID].IsZero() {
+			s.world.firstShown[line.ID] = time.Now()
+		}
 		if line.Card != "" {
 			query.IDs = append(query.IDs, line.ID)
 		}

@@ -41,7 +41,8 @@ func (s *screen) isReadPast(m *message, person string) bool {
 		return mayFollow && !other.written.After(s.model.lastRead[person])
 	}
 	isLaterNotice := func(line chat.Message) bool {
-		return !line.Kind.Said() && line.Index > s.lineOf(m).Index && !line.Time.After(s.model.lastRead[person])
+		existedAtReading := !s.world.firstShown[line.ID].After(s.model.lastRead[person])
+		return !line.Kind.Said() && line.Index > s.lineOf(m).Index && existedAtReading
 	}
 	hasReadPast := slices.ContainsFunc(s.model.messages, follows) || slices.ContainsFunc(s.lines, isLaterNotice)
 	return s.world.everBlocked(person, m.author) && hasReadPast

@@ -46,7 +46,7 @@ func newWorld(t *testing.T) *world {
 		t:       t,
 		ctx:     t.Context(),
 		network: memnet.New(memnet.Quality{RoundTrip: 2 * time.Millisecond}, 1),
-		model:   model{names: map[string]*revisions{}},
+		model:   model{names: map[string]*revisions{}, firstShown: map[string]time.Time{}},
 	}
 }
 
