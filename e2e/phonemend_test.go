@@ -489,6 +489,53 @@ func TestPhoneUsersEditsAndDeletionsSurviveAResendToAnotherMember(t *testing.T) 
 	}
 }
 
+func TestPhoneChangesTheOtherCopyOfAResentMessageToo(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up("--priority", "-1") // the vote stays with the first node, so the messages stay tentative
+	second.joins(h.host.command("invite"), "joined")
+	second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	bia, caio := h.joins(other, "Bia"), h.joins(other, "Caio")
+	for _, p := range []*webPage{bia, caio} {
+		p.mayAsk(h.address)
+		p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	}
+	h.host.kill()
+	bia.writes("The code is 4711")
+	bia.writes("Come at 3")
+	caio.showsOnce("The code is 4711", "Come at 3")
+
+	second.kill()
+	h.host.up()
+	h.host.attach("Ana").writes("Ana is back")
+	for _, p := range []*webPage{bia, caio} {
+		p.showsOnce("Ana is back")
+		p.sees(row("Come at 3"))
+	}
+	bia.acts("The code is 4711", "Delete")
+	bia.taps(button("Delete for everybody"))
+	bia.acts("Come at 3", "Edit")
+	bia.writes("Come at 8")
+	caio.showsOnce("Come at 8")
+
+	h.host.kill()
+	bia.do("close") // until she returns, only Caio's page knows of the changes
+	second.up()
+	second.attach("Bruno").writes("Bruno is back")
+	caio.showsOnce("Come at 8", "Bruno is back")
+	caio.do("lacks", row("The code is 4711"))
+	bia.do("open", other)
+	eventually(t, "the first copies are changed", func() bool {
+		history := second.command("history", "--tentative")
+		return !strings.Contains(history, "4711") && strings.Contains(history, "Come at 8")
+	})
+	h.host.up()
+	caio.showsOnce("Come at 8", "Ana is back")
+	caio.do("lacks", saying("status", "The computer of Bruno does not have all recent messages yet."))
+}
+
 func TestAPhoneReturnsToItsOwnMemberWhenTheOtherStopsServing(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

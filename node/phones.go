@@ -7,6 +7,8 @@ import (
 	"net"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
 	"tertulia/ordering/dag"
 )
 
@@ -109,6 +111,21 @@ func (n *Node) Removals(ctx context.Context, roomID string) (ids []string, next 
 func shortRemovalID(id dag.RemovalID) string {
 	const keyBytes = 4
 	return fmt.Sprintf("%x/%d", id.Device[:keyBytes], id.Earlier)
+}
+
+// PhoneMessage returns the ID of the message that the calling phone user has sent under a client ID, through any member. It
+// returns "" if this node has none.
+func (n *Node) PhoneMessage(ctx context.Context, roomID, clientID string) (id string) {
+	phone := host.PhoneOf(ctx)
+	r, err := n.rooms.Find(ctx, roomID)
+	if err != nil || phone == nil || phone.Key == nil {
+		return ""
+	}
+	row, found, _ := n.host.Store.Client(ctx, r.ID, people.PersonKey(phone.Key), clientID) // the caller's next read fails too
+	if !found {
+		return ""
+	}
+	return row.ID.String()
 }
 
 // Members lists the devices that may write in a room.

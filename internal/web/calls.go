@@ -129,7 +129,7 @@ func (v *pageSession) confirmRead(mark reader.Mark) error {
 // draftSender passes a page's messages to the node.
 type draftSender struct {
 	*pageUser
-	node    chat.Node
+	node    Node
 	session *present.Session
 }
 
@@ -137,6 +137,9 @@ type draftSender struct {
 func (s *draftSender) sendDraft(d *draft, file string) error {
 	if err := s.checkHas(d.Room, d.After); err != nil {
 		return missingTargetError{err}
+	}
+	if d.Own != "" && s.checkHas(d.Room, d.ReplyTo) != nil {
+		d.ReplyTo = cmp.Or(s.node.PhoneMessage(s.ctx, d.Room, clientid.PagePrefix+d.Own), d.ReplyTo)
 	}
 	kind := chat.Kind(d.Kind)
 	if d.Card != nil {

@@ -95,6 +95,8 @@ type draft struct {
 	Kind    string `json:"kind" ts:"'text'|'edited'|'deleted'|'reacted'|'unreacted'|'pinned'|'unpinned'|'move'"`
 	Text    string `json:"text,omitempty"`
 	ReplyTo string `json:"replyTo,omitempty"`
+	// If `replyTo` is the user's own message, its `Row.clientId`. A node that lacks that copy of a resent message takes its own.
+	Own string `json:"own,omitempty"`
 	// An id shared by pictures that are sent together.
 	Album string `json:"album,omitempty"`
 	// Unix time in ms.

@@ -44,6 +44,7 @@ type Node interface {
 	PageServers(ctx context.Context, room string) []chat.PageServer
 	OfflinePageServers(ctx context.Context, room string) []chat.PageServer
 	Removals(ctx context.Context, room string) (ids []string, next string)
+	PhoneMessage(ctx context.Context, room, clientID string) (id string)
 	PageTunnels() <-chan chat.PageTunnel
 	ForwardsPages() bool
 	WebPeers() http.Handler

@@ -1,6 +1,8 @@
 package view
 
 import (
+	"crypto/sha256"
+	"encoding/base64"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -54,6 +56,8 @@ type Row struct {
 	Mine bool   `json:"mine,omitempty"`
 	// `Draft.clientId`, for the user's own messages.
 	ClientID string `json:"clientId,omitempty"`
+	// For the message of another page, an id that all copies of a resent message share.
+	Stamp string `json:"stamp,omitempty"`
 	// Whether the row is the first or last of consecutive messages by one author.
 	First bool `json:"first,omitempty"`
 	Last  bool `json:"last,omitempty"`
@@ -239,6 +243,8 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *rowview.Row, limit int) *Row {
 	}
 	if r.Mine {
 		row.ClientID = strings.TrimPrefix(m.ClientID, clientid.PagePrefix)
+	} else {
+		row.Stamp = stampOf(m)
 	}
 	if r.Card != nil && m.Result != nil {
 		row.Text = r.Body
@@ -276,6 +282,16 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *rowview.Row, limit int) *Row {
 		row.MayDelete = rowview.Own(m) || room.Admin
 	}
 	return row
+}
+
+// stampOf returns the value of Row.Stamp. Only pages resend messages through other members.
+func stampOf(m *chat.Message) string {
+	const stampBytes = 6
+	if !strings.HasPrefix(m.ClientID, clientid.PagePrefix) {
+		return ""
+	}
+	sum := sha256.Sum256([]byte(m.SenderID + m.ClientID))
+	return base64.RawURLEncoding.EncodeToString(sum[:stampBytes])
 }
 
 func (sc *Screen) passagesOf(text string, named markup.Mentions) []Passage {

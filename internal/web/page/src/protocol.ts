@@ -152,6 +152,8 @@ export interface Row {
   mine?: boolean;
   /** `Draft.clientId`, for the user's own messages. */
   clientId?: string;
+  /** For the message of another page, an id that all copies of a resent message share. */
+  stamp?: string;
   /** Whether the row is the first or last of consecutive messages by one author. */
   first?: boolean;
   last?: boolean;
@@ -221,6 +223,8 @@ export interface Draft {
   kind: 'text'|'edited'|'deleted'|'reacted'|'unreacted'|'pinned'|'unpinned'|'move';
   text?: string;
   replyTo?: string;
+  /** If `replyTo` is the user's own message, its `Row.clientId`. A node that lacks that copy of a resent message takes its own. */
+  own?: string;
   /** An id shared by pictures that are sent together. */
   album?: string;
   /** Unix time in ms. */

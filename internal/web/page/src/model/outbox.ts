@@ -16,7 +16,7 @@ import { reason, state, toast, update } from "./state";
 
 const maxWaiting = 200;
 const maxTaken = 100;
-/** How long an accepted text or deletion is resent to other nodes. Resending another change could undo a later one. */
+/** How long an accepted text, edit or deletion is resent to other nodes. Resending another change could undo a later one. */
 const resendTextMs = 24 * 3600_000;
 const resendChangeMs = 30_000;
 /** How long an accepted draft is shown as a placeholder if its row does not arrive. */
@@ -107,11 +107,15 @@ function undoes(change: Omit<Draft, "clientId" | "written">, earlier: Draft): bo
   return opposites[change.kind] === earlier.kind && change.replyTo === earlier.replyTo && change.text === earlier.text;
 }
 
-/** Applies an edit or a deletion to the kept draft of its message, so that the earlier text is neither resent nor shown again. */
-function forgetVersionsOf({ kind, replyTo, text }: Pick<Draft, "kind" | "replyTo" | "text">) {
-  const row = state.rows.flatMap<Row | Tile>((row) => row.album?.tiles ?? row).find((row) => row.key === replyTo);
-  if (!row) return;
+const rowOf = (key?: string) => state.rows.flatMap<Row | Tile>((row) => row.album?.tiles ?? row).find((row) => row.key === key);
+
+const revises = ({ kind }: Pick<Draft, "kind">) => kind === "edited" || kind === "deleted";
+
+/** Applies an edit or a deletion to the kept drafts of its message, so that an earlier text is neither resent nor shown again. */
+function forgetVersionsOf(row: Row | Tile, { kind, text }: Draft) {
   forgetRevisionOf(row);
+  if (!row.clientId) return;
+  items.filter(({ draft }) => draft.kind === "edited" && draft.own === row.clientId).forEach(drop);
   const item = items.find((item) => item.draft.clientId === row.clientId);
   if (!item) return;
   if (kind === "deleted") return drop(item);
@@ -151,9 +155,13 @@ export async function post(
     drop(undone);
     return true;
   }
-  if (what.kind === "deleted" || what.kind === "edited") forgetVersionsOf(what);
   lastWritten = Math.max(Date.now(), lastWritten + 1);
-  const draft = { clientId: newId(), ...what, written: lastWritten };
+  const draft: Draft = { clientId: newId(), ...what, written: lastWritten };
+  const revised = revises(draft) && rowOf(draft.replyTo);
+  if (revised) {
+    draft.own = revised.clientId;
+    forgetVersionsOf(revised, draft);
+  }
   const item: Item = {
     draft,
     quote,
@@ -272,7 +280,7 @@ function isDone(row: Row): boolean {
 /** Returns how long an accepted draft is kept. */
 function keepMsOf({ draft }: Item): number {
   if (draft.kind === "text") return keepMessageMs;
-  return draft.kind === "deleted" ? resendTextMs : resendChangeMs;
+  return revises(draft) ? resendTextMs : resendChangeMs;
 }
 
 /**
@@ -371,7 +379,7 @@ const mayWait = ({ draft }: Item) => Date.now() - draft.written < awaitTargetMs;
 
 /** Reports whether a draft must wait for a message that it refers to or follows. A file would be uploaded at each retry. */
 const awaitsTarget = (item: Item, { missing }: Refusal) =>
-  missing && (!item.taken || item.draft.kind === "text") && !item.file && mayWait(item);
+  missing && (!item.taken || item.draft.kind === "text" || revises(item.draft)) && !item.file && mayWait(item);
 
 /** Retries a draft later, and lets the others of its queue pass meanwhile. An accepted draft waits for the next connection. */
 function postpone(item: Item, on: typeof line) {

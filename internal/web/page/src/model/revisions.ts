@@ -7,7 +7,7 @@ const revised = new Map<string, Row>();
 const restored = new WeakSet<Row>();
 
 /** A message that the page has handed to two servers has another key at each, until they meet. */
-const identityOf = (row: Row | Tile): string => row.clientId ?? row.key;
+const identityOf = (row: Pick<Row, "clientId" | "stamp" | "key">): string => row.clientId ?? row.stamp ?? row.key;
 
 /** Remembers the revised messages among the rows, before the page switches to another server. */
 export function rememberRevisions(rows: Row[]): void {
@@ -39,8 +39,8 @@ function lacksRevision(row: Row, known: Row): boolean {
   return !isErased && (row.editedAt ?? 0) < (known.editedAt ?? 0);
 }
 
-function asDeleted({ key, kind, name, tag, face, clock, mine, clientId, first, last, tail }: Row, { note }: Row): Row {
-  return { key, kind, name, tag, face, clock, mine, clientId, first, last, tail, deleted: true, note };
+function asDeleted({ key, kind, name, tag, face, clock, mine, clientId, stamp, first, last, tail }: Row, { note }: Row): Row {
+  return { key, kind, name, tag, face, clock, mine, clientId, stamp, first, last, tail, deleted: true, note };
 }
 
 /** Omits `more`, because the current server would expand a long message to its older text. */

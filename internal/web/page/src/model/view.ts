@@ -68,6 +68,7 @@ const isMessage = (row: Row) => row.kind === "message";
 /** Reports whether two servers' rows show one message. A resent message has another key at each. */
 function isSameMessage(a: Row, b: Row): boolean {
   if (a.clientId && b.clientId) return a.clientId === b.clientId;
+  if (a.stamp && b.stamp) return a.stamp === b.stamp;
   return a.key === b.key || (!!a.text && a.text === b.text && a.name === b.name);
 }
 
