@@ -42,7 +42,17 @@ func (l *ledger) isOnOtherSide(v ordering.Origin) bool {
 func (l *ledger) followsRivalLeader(v ordering.Origin) bool {
 	s := l.peers.statusOf(v)
 	isLed := s != nil && s.Leader != ordering.Origin{}
+	if isLed && l.isOvertakenBy(s) {
+		return true
+	}
 	return isLed && control.FollowsTakeover(l.status.LastTerm, s.LastTerm) && l.hasLeaderWithoutTakeover()
+}
+
+// isOvertakenBy reports whether a replica has records of a later term, although this replica leads and cannot have been
+// replaced unnoticed. The other side's leader adopts this side's term from any Raft reply, and is then elected in the next one.
+func (l *ledger) isOvertakenBy(s *ordering.ReplicaStatus) bool {
+	isOnlyVoter := len(l.voters()) == 1
+	return l.status.Leading && s.LastTerm > l.status.Term && (isOnlyVoter || l.log.Diverged())
 }
 
 // hasLeaderWithoutTakeover reports whether this replica or a connected one leads, in a term that continues this log.

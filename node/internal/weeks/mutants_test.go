@@ -182,6 +182,14 @@ var mutants = []mutant{
 		promise: promiseOfLowTraffic,
 		story:   "restored-voter-ends-election",
 	},
+	{
+		bug:     "the only voter overlooks a rival leader of the next term",
+		file:    "../../ordering/room/split.go",
+		right:   "if isLed && l.isOvertakenBy(s) {",
+		wrong:   "if isLed && l.isOvertakenBy(s) && !BUG {",
+		promise: "all messages become final",
+		story:   "rival-leader-of-the-next-term",
+	},
 }
 
 const (
