@@ -7,6 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/recognition"
+	"tertulia/p2p"
 	"tertulia/p2p/wire"
 )
 
@@ -65,6 +66,28 @@ func TestNewcomersRecognizeEachOtherIfOnlyOneKnowsOfARemoval(t *testing.T) {
 		dee.untilRead("from Cai", func(m chat.Message) bool { return m.ID == fromCai.ID })
 		cai.untilRead("from Dee", func(m chat.Message) bool { return m.ID == fromDee.ID })
 		cai.wantMembers(4)
+	})
+}
+
+func TestTwoReplacementsRecognizeEachOtherAlthoughEachHasMissedTheOther(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		var laptops []*rig
+		for _, old := range allOff(t, "Ana", "Ben") {
+			old.workAlone(func() {
+				laptop := old.linkNew("laptop")
+				time.Sleep(meetingTime)
+				laptop.succeeds(laptop.RemoveDevice(t.Context(), p2p.PeerIDOf(old.host.Device)))
+				time.Sleep(meetingTime)
+				laptop.stop()
+				laptops = append(laptops, laptop)
+			})
+		}
+		switchOn(laptops...)
+		for i, laptop := range laptops {
+			id := laptop.say("hello").ID
+			laptops[1-i].untilRead("hello", func(m chat.Message) bool { return m.ID == id })
+		}
 	})
 }
 

@@ -35,7 +35,13 @@ const (
 	InGroup  = rendezvous.Group
 	AsReader = rendezvous.Reader
 	AsSeeker = rendezvous.Seeker
+
+	AsWriter    = rendezvous.Writer
+	AsAddressee = rendezvous.Addressee
 )
+
+// MaxNote is the size in bytes of the largest note in a Channel.
+const MaxNote = rendezvous.MaxNote
 
 // InternetState is the state of the search for peers through the public DHT.
 type InternetState int
@@ -159,6 +165,9 @@ func (n *Network) UseInternet(on bool) {
 // SetChannels says whom to meet through the public DHT, the most important first. Members are looked for only while
 // they are missing. Whoever is no longer listed cannot find this node there any more.
 func (n *Network) SetChannels(channels []Channel) { n.internet.finder.SetChannels(channels) }
+
+// Notes returns the notes that others have left in this node's channels with the role AsAddressee. Anybody can have written them.
+func (n *Network) Notes() <-chan []byte { return n.internet.finder.Notes() }
 
 // Internet returns the state of the search. Config.CausesChanged reports changes.
 func (n *Network) Internet() InternetState {

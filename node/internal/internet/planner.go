@@ -44,8 +44,9 @@ type Planner struct {
 	// Shared returns the secret that this node has received as the mailbox of a room.
 	Shared func(ordering.RoomID) replica.GroupSecret
 
-	rooms   map[*replica.Room]roomState
-	savedAt time.Time // when the DHT nodes were saved last
+	rooms      map[*replica.Room]roomState
+	introduced map[ordering.DeviceKey]*replica.Room // the authors of the notes that were read, and their rooms
+	savedAt    time.Time                            // when the DHT nodes were saved last
 }
 
 // roomState caches the facts about a room that its view lacks.
@@ -55,6 +56,7 @@ type roomState struct {
 	hosted   invites.Hosted
 	secret   replica.GroupSecret
 	past     replica.PastSecrets
+	note     string              // this device's introduction; "" if all members know the device
 	shared   replica.GroupSecret // the result of Planner.Shared when the facts were read
 }
 
@@ -72,6 +74,8 @@ func (p *Planner) Run(ctx context.Context) {
 		select {
 		case <-changes: // closed when ctx is done
 		case <-time.After(untilExpiry(channels)):
+		case note := <-p.Host.Net.Notes():
+			p.readNote(ctx, note)
 		}
 		select {
 		case <-ctx.Done():
@@ -114,6 +118,7 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 			groups++
 			first = append(first, group)
 			rest = append(rest, pastChannels(v, states[r].past)...)
+			rest = append(rest, noteChannels(r, states[r], group)...)
 		default:
 			group.Paused = group.Paused || !p.Host.Mailbox
 			rest = append(rest, group)
@@ -124,7 +129,8 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 		rest = append(rest, ofRoom[split:]...)
 	}
 	now := time.Now().UnixMilli()
-	return slices.DeleteFunc(slices.Concat(joins, p.Personal(), first, rest), func(c p2p.Channel) bool {
+	all := slices.Concat(joins, p.introducedChannels(), p.Personal(), first, withOneNoteEach(rest))
+	return slices.DeleteFunc(all, func(c p2p.Channel) bool {
 		expired := c.ExpiresMS > 0 && c.ExpiresMS <= now
 		return expired || c.Device == p.Host.Device
 	})
@@ -153,7 +159,11 @@ func (p *Planner) stateOf(ctx context.Context, r *replica.Room) roomState {
 		return roomState{}
 	}
 	state := roomState{entries: v.Entries, activeMS: old.activeMS, hosted: hosted, secret: secret, shared: shared}
-	state.past, _ = r.PastSecrets(ctx)                                       // fails only if the room has stopped
+	state.past, _ = r.PastSecrets(ctx) // fails only if the room has stopped
+	if len(state.past.Unmet) > 0 {
+		_, introduction := r.Introduction(ctx)
+		state.note = encodeNote(introduction)
+	}
 	newest, _, _, _ := p.Host.Store.Page(ctx, r.ID, storage.Query{Limit: 1}) // an error only affects the order
 	now := time.Now().UnixMilli()
 	justInvited := cached && len(hosted.Own) > len(old.hosted.Own)
@@ -166,17 +176,17 @@ func (p *Planner) stateOf(ctx context.Context, r *replica.Room) roomState {
 }
 
 // groupChannel returns the channel that all members of a room share, unless this node must not use it. Only an absent
-// member can have admitted a newcomer unnoticed, or be unaware of this node, so the channel is paused without one.
+// member can have admitted a newcomer unnoticed, or be unaware of this node, so the channel is paused without one. The node
+// only reads the channel if a barred member, such as a device that was left behind, still has the room key.
 func (p *Planner) groupChannel(v *roomview.View, secret replica.GroupSecret) (p2p.Channel, bool) {
 	if !secret.IsKnown() || v.Removed {
 		return p2p.Channel{}, false
 	}
 	channel := p2p.Channel{Role: p2p.InGroup, Secret: secret.Key, Paused: true}
 	for d, isMember := range v.Member {
-		if v.Bars(d) { // a blocked person still has the room key
-			return p2p.Channel{}, false
-		}
-		if isMember && d != p.Host.Device && !v.IsOnline(d) {
+		if v.Bars(d) {
+			channel.Role = p2p.AsSeeker
+		} else if isMember && d != p.Host.Device && !v.IsOnline(d) {
 			channel.Paused = false
 		}
 	}

@@ -60,6 +60,7 @@ func (rc Recognizer) introduce(ctx context.Context, peer ordering.DeviceKey) {
 		}
 		if key, runs := r.Introduction(ctx); len(runs) > 0 {
 			req.add(key, runs)
+			rc.addForPeople(ctx, req, r, runs)
 		}
 	}
 	if req.isEmpty() {
@@ -70,6 +71,29 @@ func (rc Recognizer) introduce(ctx context.Context, peer ordering.DeviceKey) {
 	}
 }
 
+// addForPeople adds an introduction for each absent person who may have missed a departure. A new device of that person lacks
+// the current room key.
+func (rc Recognizer) addForPeople(ctx context.Context, req *request, r *replica.Room, runs []ordering.Run) {
+	past, _ := r.PastSecrets(ctx) // fails only if the room has stopped
+	for _, addressee := range r.Addressees(past.Unaware) {
+		if key, err := r.PersonalIntroductionKey(rc.Host.Key, addressee); err == nil {
+			req.add(key, runs)
+		}
+	}
+}
+
+// keysFor returns the keys with which peer may have encrypted its introduction. The peer uses an older room key if it does not
+// know of a departure yet.
+func keysFor(r *replica.Room, peer ordering.DeviceKey) []replica.IntroductionKey {
+	keys := r.IntroductionKeys()
+	if own := r.AddresseeKey(); own != nil {
+		if key, err := r.PersonalIntroductionKey(own, peer); err == nil {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
 // Serve examines a peer's introductions. The reply is always the same, so it tells the peer nothing.
 func (rc Recognizer) Serve(ctx context.Context, peer ordering.DeviceKey, mail wire.MailRequest) wire.MailReply {
 	req, isValid := decodeRequest(peer, rc.Host.Device, mail.Data)
@@ -77,8 +101,7 @@ func (rc Recognizer) Serve(ctx context.Context, peer ordering.DeviceKey, mail wi
 		return wire.MailReply{}
 	}
 	for _, r := range rc.candidates(peer) {
-		// The peer uses an older key if it does not know of a departure yet.
-		for _, key := range r.IntroductionKeys() {
+		for _, key := range keysFor(r, peer) {
 			if runs := req.find(key); len(runs) > 0 {
 				r.Recognize(ctx, peer, runs)
 				break

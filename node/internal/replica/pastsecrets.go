@@ -16,17 +16,18 @@ const maxPastSecrets = 8
 type PastSecrets struct {
 	Unmet []ordering.DeviceKey // the members and mailboxes that are not known to have an entry of this device
 	Keys  [][32]byte           // the values of GroupSecret.Key that they may have, the newest first
+	// Unaware has the members and mailboxes that are not known to have all departures. A device that one of them has admitted
+	// may lack the current secret.
+	Unaware []ordering.DeviceKey
 }
 
 // PastSecrets returns the room's past secrets. It fails only if the room has stopped.
 func (r *Room) PastSecrets(ctx context.Context) (PastSecrets, error) {
 	return ask(ctx, r.calls, func() (past PastSecrets) {
 		g := r.core.Graph()
-		past.Unmet = r.unmet()
-		if len(past.Unmet) == 0 {
-			return past
-		}
+		past.Unmet = r.lacking(ordering.EntryID{Origin: r.self, Seq: 1})
 		for _, era := range g.PastEras(maxPastSecrets) {
+			past.Unaware = append(past.Unaware, r.unawareOf(ordering.EntryID{Origin: era.End.Origin, Seq: era.End.Seq})...)
 			livedInEra := func(d ordering.DeviceKey) bool { return g.AdmittedAt(d) <= era.End.TS }
 			if !slices.ContainsFunc(past.Unmet, livedInEra) {
 				continue
@@ -35,13 +36,28 @@ func (r *Room) PastSecrets(ctx context.Context) (PastSecrets, error) {
 				past.Keys = append(past.Keys, groupKey(key, hashGeneration(era.Departure, era.Former)))
 			}
 		}
+		slices.SortFunc(past.Unaware, ordering.DeviceKey.Compare)
+		past.Unaware = slices.Compact(past.Unaware)
 		past.Keys = past.Keys[:min(len(past.Keys), maxPastSecrets)]
 		return past
 	})
 }
 
-// unmet returns the value of PastSecrets.Unmet.
-func (r *Room) unmet() (devices []ordering.DeviceKey) {
+// unawareOf returns the other members and the mailboxes that are not known to have a departure. A device that has written an
+// entry after it has it.
+func (r *Room) unawareOf(departure ordering.EntryID) []ordering.DeviceKey {
+	g := r.core.Graph()
+	hash, _ := g.HashOf(departure)
+	isAware := map[ordering.DeviceKey]bool{departure.Origin.Device: true}
+	before := g.UnawareOf(ordering.Ref{EntryID: departure, Hash: hash})
+	for origin, seq := range g.Have() {
+		isAware[origin.Device] = isAware[origin.Device] || seq > before[origin]
+	}
+	return slices.DeleteFunc(r.lacking(departure), func(d ordering.DeviceKey) bool { return isAware[d] })
+}
+
+// lacking returns the other members and the mailboxes that are not known to have an entry.
+func (r *Room) lacking(id ordering.EntryID) (devices []ordering.DeviceKey) {
 	g := r.core.Graph()
 	for _, m := range g.Members() {
 		devices = append(devices, m.Device)
@@ -51,9 +67,8 @@ func (r *Room) unmet() (devices []ordering.DeviceKey) {
 			devices = append(devices, mailbox.Device)
 		}
 	}
-	first := ordering.EntryID{Origin: r.self, Seq: 1}
 	return slices.DeleteFunc(devices, func(d ordering.DeviceKey) bool {
-		return d == r.device || r.holders.by[d][r.self] > 0 || r.core.Holds(d, first)
+		return d == r.device || r.holders.by[d][id.Origin] >= id.Seq || r.core.Holds(d, id)
 	})
 }
 

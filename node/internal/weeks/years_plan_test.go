@@ -25,6 +25,9 @@ func TestYears(t *testing.T) {
 func planYears(seed uint64) story {
 	p := newPlanner(seed)
 	p.add(everybody, "network", p.pick("2ms", "30ms"), "0")
+	if p.pick("local", "local", "internet") == "internet" {
+		p.add(everybody, "internet")
+	}
 	p.add(everybody, "found", p.pick("lamport", "leader"))
 	for range eventsInYears {
 		person := p.pick(people...)

@@ -26,6 +26,7 @@ const (
 	visit = 2 * time.Minute
 
 	promiseToGoOn    = "the remaining people can always go on"
+	promiseToMeet    = "with the internet search, members who are on together meet"
 	promiseOfPrivacy = "nobody else reads along"
 )
 
@@ -192,8 +193,25 @@ func (w *world) meet(s step) bool {
 		return false
 	}
 	w.spendTime(a, b)
+	if w.dht != nil {
+		w.await(promiseToMeet, func() error { return w.checkMet(a, b) })
+	}
 	w.talk(a, b)
 	return true
+}
+
+// checkMet checks that two computers in the same room list each other as online.
+func (w *world) checkMet(a, b *device) error {
+	room, other := w.clubAt(a), w.clubAt(b)
+	if room.ID != other.ID || room.State != chat.Joined || other.State != chat.Joined {
+		return nil
+	}
+	members, err := a.node.Members(w.ctx, room.ID)
+	w.must(err)
+	if !slices.ContainsFunc(members, func(m chat.Member) bool { return m.PeerID == b.peerID && m.State == chat.PeerConnected }) {
+		return fmt.Errorf("%s does not list %s as online: %+v", a.name, b.name, members)
+	}
+	return nil
 }
 
 // replace links a new computer, and removes the old one, which is then sold. The old one may be off at its removal.
@@ -384,7 +402,8 @@ func (w *world) endYears() {
 		isIncluded := func(o chat.Offer) bool { return o.Included }
 		room := w.clubAt(d)
 		isLeftOut := len(room.Offers) > 0 && !slices.ContainsFunc(room.Offers, isIncluded) // the offer says to ask for an invite
-		knowsNobody := room.ID != newest && room.Online == 1                               // all computers that it knew are gone, and the stories have no mDNS
+		// All computers that it knew are gone, and the stories have no mDNS.
+		knowsNobody := room.ID != newest && room.Online == 1 && w.dht == nil
 		if isLeftOut || knowsNobody {
 			w.inviteToClub(inviter, d)
 		}

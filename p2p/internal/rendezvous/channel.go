@@ -24,19 +24,33 @@ const (
 	// Seeker reads a Group channel that former members can read too. This node announces nothing there, and calls only
 	// the devices of its Member channels.
 	Seeker
+	Writer    // this node leaves a note for the holders of a key (notes.go)
+	Addressee // this node holds that key, and reads the notes
 )
 
 // Channel is a place in the DHT that only the holders of its secret can find and read.
 type Channel struct {
 	Role   Role
-	Device ordering.DeviceKey // the other side; unset for Host, Group, Reader and Seeker
-	Secret [32]byte           // the secret of the invite or the room; unset for Member
+	Device ordering.DeviceKey // for Member and Guest, the other side; for Writer, the addressee's public key
+	Secret [32]byte           // the secret of the invite or the room; for Addressee, the seed of its key
+	Note   string             // for Writer, at most MaxNote bytes
 	Room   ordering.RoomID    // for Host, the room to name in a Sighting; zero if there is none
 	// ExpiresMS is the Unix time in milliseconds at which this node stops announcing, or 0 for never.
 	ExpiresMS int64
 	// Paused stops the traffic of the channel. Unlike removing the channel, it revokes nobody's right to call.
 	Paused bool
+	// Newcomer makes a Member channel active although Network.Wants does not know the device yet.
+	Newcomer bool
 }
+
+// announces reports whether this node writes its addresses and its inbox into the channel.
+func (c Channel) announces() bool { return c.isMutual() || c.Role == Host }
+
+// watches reports whether this node keeps checking the channel for an absent member.
+func (c Channel) watches() bool { return c.Role == Seeker || c.Role == Addressee }
+
+// revealsInbox reports whether the other side of the channel may learn this node's inbox as a result of the channel.
+func (c Channel) revealsInbox() bool { return c.announces() || c.isGuest() }
 
 // isMutual reports whether both sides announce in the channel.
 func (c Channel) isMutual() bool { return c.Role == Member || c.Role == Group }
@@ -59,8 +73,8 @@ const (
 
 	minCheckDelay = 2 * time.Second
 	maxCheckDelay = 20 * time.Second
-	// seekerCheckDelay is longer, because a member may be absent for months.
-	seekerCheckDelay = 40 * time.Second
+	// watchDelay is longer, because a member may be absent for months.
+	watchDelay = 40 * time.Second
 	// memberChecks follow the first visit, in case both members wrote at once and one announcement was lost.
 	memberChecks = 3
 
@@ -122,8 +136,8 @@ func (f *Finder) step(ctx context.Context, c *channel) (time.Duration, error) {
 	if c.isGuest() || justAnnounced {
 		delay = min(delay, backoff.Delay(minCheckDelay, maxCheckDelay, c.checks))
 	}
-	if c.Role == Seeker {
-		delay = min(delay, backoff.Delay(minCheckDelay, seekerCheckDelay, c.checks))
+	if c.watches() {
+		delay = min(delay, backoff.Delay(minCheckDelay, watchDelay, c.checks))
 	}
 	return delay, nil
 }
@@ -151,8 +165,11 @@ func (f *Finder) visit(ctx context.Context, c *channel, key channelKey) error {
 	c.nextVisit = time.Now().Add(min(jitter(interval), untilNextPeriod+jitter(minVisitDelay)))
 	c.visits++
 
-	theirs := f.handleAnnouncements(ctx, c, item, c.keys)
-	if !c.isGuest() && c.Role != Seeker {
+	if c.Role == Writer {
+		return writeNote(ctx, c, item)
+	}
+	theirs := f.handleItem(ctx, c, item, c.keys)
+	if c.announces() {
 		return f.announce(ctx, c, theirs)
 	}
 	if theirs == nil {
@@ -181,7 +198,7 @@ func (f *Finder) check(ctx context.Context, c *channel, key channelKey) error {
 	if err != nil {
 		return err
 	}
-	f.handleAnnouncements(ctx, c, item, c.keys)
+	f.handleItem(ctx, c, item, c.keys)
 	if !c.isMutual() {
 		return nil
 	}
@@ -198,8 +215,16 @@ func (f *Finder) check(ctx context.Context, c *channel, key channelKey) error {
 func (f *Finder) readOtherPeriod(ctx context.Context, c *channel, key channelKey) error {
 	keys := key.forPeriod(key.nearestOtherPeriod(f.now()))
 	item, err := f.cfg.DHT.Slot(keys.slot).Read(ctx)
-	f.handleAnnouncements(ctx, c, item, keys)
+	f.handleItem(ctx, c, item, keys)
 	return err
+}
+
+// handleItem handles what a channel contains, and returns the sealed parts that are meant for this node.
+func (f *Finder) handleItem(ctx context.Context, c *channel, item mainline.Item, keys periodKeys) [][]byte {
+	if c.Role == Addressee {
+		return f.handleNotes(c, item)
+	}
+	return f.handleAnnouncements(ctx, c, item, keys)
 }
 
 // handleAnnouncements starts a punch for each new announcement of a sought device. It returns the sealed announcements
@@ -236,7 +261,7 @@ func (f *Finder) handleAnnouncements(ctx context.Context, c *channel, item mainl
 // seeks reports whether this node calls the device d when it finds an announcement of d in the channel c.
 func (f *Finder) seeks(c Channel, d ordering.DeviceKey) bool {
 	switch c.Role {
-	case Host:
+	case Host, Writer, Addressee:
 		return false
 	case Member, Guest:
 		return d == c.Device

@@ -78,6 +78,7 @@ type Finder struct {
 
 	schedule wake.Signal // wakes serveChannels
 	poll     wake.Signal // wakes watchInbox
+	notes    chan []byte // see Notes
 
 	mu         sync.Mutex
 	state      State
@@ -98,6 +99,7 @@ func New(cfg Config) *Finder {
 		now:      time.Now,
 		schedule: wake.New(),
 		poll:     wake.New(),
+		notes:    make(chan []byte, queuedNotes),
 		punches:  map[ordering.DeviceKey]*punch{},
 	}
 	f.budget = &budget{scale: 1, traffic: func() int64 { return cfg.DHT.Traffic() + f.punchBytes.Load() }}
@@ -148,8 +150,7 @@ func (f *Finder) SetChannels(list []Channel) {
 	revoked := false
 	for _, c := range removed {
 		c.removed = true
-		hadInbox := c.Role != Seeker // a seeker announces nothing
-		revoked = revoked || hadInbox && !f.knows(c.Device)
+		revoked = revoked || c.revealsInbox() && !f.knows(c.Device)
 	}
 	if revoked {
 		f.replaceInbox()

@@ -38,6 +38,11 @@ func (c Channel) key(own ed25519.PrivateKey) (channelKey, error) {
 		return derive(c.Secret[:], "invite", c.Device[:]), nil
 	case Group, Reader, Seeker:
 		return derive(c.Secret[:], "group"), nil
+	case Writer:
+		return derive(c.Device[:], "notes"), nil
+	case Addressee:
+		addressee := deviceOf(ed25519.NewKeyFromSeed(c.Secret[:]))
+		return derive(addressee[:], "notes"), nil
 	case Member:
 	}
 	public, err := x25519.Public(c.Device)

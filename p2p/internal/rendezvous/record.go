@@ -15,8 +15,9 @@ import (
 )
 
 const (
-	maxDirect = 4  // direct addresses in a record
-	nonceSize = 24 // bytes, of secretbox
+	maxDirect  = 4  // direct addresses in a record
+	nonceSize  = 24 // bytes, of secretbox
+	lengthSize = 2  // bytes before each record in an item
 )
 
 // kind is the purpose of a record. The values are part of the format.
@@ -142,7 +143,6 @@ func deviceOf(key ed25519.PrivateKey) ordering.DeviceKey {
 
 // pack joins sealed records into the value of an item. It leaves out those that do not fit.
 func pack(sealed [][]byte) []byte {
-	const lengthSize = 2
 	var e ordering.Encoder
 	for _, s := range sealed {
 		if len(e.B)+lengthSize+len(s) <= mainline.MaxValue {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"net/netip"
 	"reflect"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -121,7 +123,7 @@ func TestSeekerReachesAMemberInAnOldChannelButNotAFormerMember(t *testing.T) {
 		play(t, func(w *world) {
 			w.start(first, careless, channels[first]...)
 			time.Sleep(3 * time.Hour)
-			w.start(second, careless, channels[second]...).mustMeet(first, soon+seekerCheckDelay)
+			w.start(second, careless, channels[second]...).mustMeet(first, soon+watchDelay)
 		})
 	}
 	play(t, func(w *world) {
@@ -130,6 +132,39 @@ func TestSeekerReachesAMemberInAnOldChannelButNotAFormerMember(t *testing.T) {
 		time.Sleep(3 * time.Hour)
 		if newer.cfg.Network.Connected(deviceOf(removed.cfg.Key)) {
 			w.Error("the seeker has connected to a former member")
+		}
+	})
+}
+
+func TestNotesOfSeveralWritersReachOnlyTheirAddressee(t *testing.T) {
+	person, other := key(9), key(8)
+	note := func(text string) Channel { return Channel{Role: Writer, Device: deviceOf(person), Note: text} }
+	notesAt := func(c *computer) (texts []string) {
+		for len(c.Notes()) > 0 {
+			texts = append(texts, string(<-c.Notes()))
+		}
+		slices.Sort(texts)
+		return texts
+	}
+	play(t, func(w *world) {
+		first, second, longest := strings.Repeat("a", 300), strings.Repeat("b", 300), strings.Repeat("c", MaxNote)
+		w.start(1, careless, note(first))
+		time.Sleep(time.Minute)
+		w.start(2, careless, note(second))
+		time.Sleep(time.Minute)
+		reader := w.start(3, careless, Channel{Role: Addressee, Secret: [32]byte(person.Seed())})
+		outsider := w.start(4, careless, Channel{Role: Addressee, Secret: [32]byte(other.Seed())})
+		time.Sleep(time.Minute)
+		if got := notesAt(reader); !slices.Equal(got, []string{first, second}) {
+			w.Errorf("the addressee has %.3q", got)
+		}
+		w.start(5, careless, note(longest))
+		time.Sleep(soon + watchDelay)
+		if got := notesAt(reader); !slices.Equal(got, []string{longest}) {
+			w.Errorf("after another note, the addressee has %.3q", got)
+		}
+		if got := notesAt(outsider); got != nil || reader.meets(1, 0) {
+			w.Errorf("the outsider has %.3q, or a note has led to a connection", got)
 		}
 	})
 }

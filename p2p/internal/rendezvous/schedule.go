@@ -54,10 +54,10 @@ func (f *Finder) isActive(c *channel) bool {
 	if paused {
 		return false
 	}
-	if c.Role == Host || c.Role == Group || c.Role == Reader || c.Role == Seeker {
+	if c.Role != Member && c.Role != Guest {
 		return c.ExpiresMS == 0 || f.now().UnixMilli() < c.ExpiresMS
 	}
-	wanted := c.Role == Guest || f.cfg.Network.Wants(c.Device)
+	wanted := c.Role == Guest || c.Newcomer || f.cfg.Network.Wants(c.Device)
 	return wanted && !f.cfg.Network.Connected(c.Device)
 }
 
@@ -111,7 +111,7 @@ func (c *channel) restart() {
 	switch c.Role {
 	case Member:
 		c.due = c.due.Add(jitter(memberGrace))
-	case Group, Seeker:
+	case Group, Seeker, Writer, Addressee:
 		c.due = c.due.Add(jitter(groupGrace))
 	case Host, Guest, Reader:
 	}

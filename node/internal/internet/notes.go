@@ -1,0 +1,105 @@
+package internet
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/p2p"
+)
+
+// A device and a member that does not know it share no channel if each knows of a departure that the other has missed. The
+// device therefore leaves its introduction as a note for the member's person. A member that finds the introduction credible
+// looks for the device in the channel of the two (docs/internet.md#protocol).
+
+// maxNoteRuns bounds the entries that are decoded from a note. Fewer than that fit.
+const maxNoteRuns = 8
+
+// encodeNote returns a note with as many of the last runs of an introduction as fit, or "" if there are none.
+func encodeNote(introduction []ordering.Run) string {
+	for ; len(introduction) > 0; introduction = introduction[1:] {
+		var e ordering.Encoder
+		e.U16(uint16(len(introduction)))
+		for _, run := range introduction {
+			e.Run(run)
+		}
+		if len(e.B) <= p2p.MaxNote {
+			return string(e.B)
+		}
+	}
+	return ""
+}
+
+// decodeNote returns the unverified runs of a note, or nil if it is malformed.
+func decodeNote(note []byte) (runs []ordering.Run) {
+	d := ordering.Decoder{B: note}
+	for range d.Count(1, maxNoteRuns) {
+		runs = append(runs, d.Run())
+	}
+	if d.Err != nil {
+		return nil
+	}
+	return runs
+}
+
+// noteChannels returns the channels in which this device introduces itself to absent members that may not know it, and the
+// channel in which it reads the introductions of devices that cannot find it in group, the room's channel.
+func noteChannels(r *replica.Room, state roomState, group p2p.Channel) (channels []p2p.Channel) {
+	own := r.AddresseeKey()
+	mayBeMissed := group.Role == p2p.AsSeeker || len(r.Addressees(state.past.Unaware)) > 0
+	if own != nil && mayBeMissed {
+		channels = append(channels, p2p.Channel{Role: p2p.AsAddressee, Secret: [32]byte(own.Seed())})
+	}
+	if state.note == "" {
+		return channels
+	}
+	for _, addressee := range r.Addressees(state.past.Unmet) {
+		channels = append(channels, p2p.Channel{Role: p2p.AsWriter, Device: addressee, Note: state.note})
+	}
+	return channels
+}
+
+// withOneNoteEach drops all but the first note for each addressee. The notes of several rooms would overwrite each other, and
+// one connection serves all rooms.
+func withOneNoteEach(channels []p2p.Channel) []p2p.Channel {
+	hasNote := make(map[ordering.DeviceKey]bool)
+	return slices.DeleteFunc(channels, func(c p2p.Channel) bool {
+		if c.Role != p2p.AsWriter {
+			return false
+		}
+		isSurplus := hasNote[c.Device]
+		hasNote[c.Device] = true
+		return isSurplus
+	})
+}
+
+// readNote lets the room of a note examine it, and remembers the note's author if the introduction is credible.
+func (p *Planner) readNote(ctx context.Context, note []byte) {
+	runs := decodeNote(note)
+	if len(runs) == 0 {
+		return
+	}
+	admit := runs[len(runs)-1].First()
+	author, _ := admit.Includes()
+	r := p.Rooms.Room(admit.Room)
+	if r == nil || r.IsArchive() || r.Vouch(ctx, runs) != nil {
+		return
+	}
+	if p.introduced == nil {
+		p.introduced = make(map[ordering.DeviceKey]*replica.Room)
+	}
+	p.introduced[author] = r
+}
+
+// introducedChannels returns the channels for the authors of notes, for as long as their introductions are credible.
+func (p *Planner) introducedChannels() (channels []p2p.Channel) {
+	isCredible := func(d ordering.DeviceKey, v *roomview.View) bool { return slices.Contains(v.Vouched, d) && !v.Bars(d) }
+	maps.DeleteFunc(p.introduced, func(d ordering.DeviceKey, r *replica.Room) bool { return !isCredible(d, r.View()) })
+	for _, d := range slices.SortedFunc(maps.Keys(p.introduced), ordering.DeviceKey.Compare) {
+		channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: d, Newcomer: true})
+	}
+	return channels
+}
