@@ -1,8 +1,8 @@
 package node
 
 import (
-	"crypto/ed25519"
 	"bytes"
+	"crypto/ed25519"
 	"fmt"
 	"slices"
 	"strings"
@@ -128,6 +128,34 @@ func TestAComputerThatWasLeftBehindGetsIntoTheSuccessorByNoLink(t *testing.T) {
 				t.Errorf("%s has %+v", r.NodeID(), room)
 			}
 		}
+	})
+}
+
+func TestMemberWhomAnOfferHasMissedFollowsAfterAnInvite(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		cid := start(t, loopback(t, "cid"))
+		bob.workAlone(func() {
+			cid.join(bob.invite(chat.InviteOptions{}))
+			cid.tell("before")
+			time.Sleep(meetingTime)
+		})
+		old := cid.state(lobby).ID
+		switchOff(cid)
+		ana.workAlone(func() { ana.continues() })
+		switchOn(ana, bob, cid)
+		if offer := cid.untilOffers(1)[0]; offer.Included {
+			t.Fatalf("the offer is %+v", offer)
+		}
+		successor := must(cid.JoinRoom(t.Context(), ana.invite(chat.InviteOptions{})))(t)
+		cid.untilInside(successor.ID)
+		if offer := cid.state(old).Offers[0]; !offer.Included || len(offer.LeftOut) > 0 {
+			t.Fatalf("after the invite, the offer is %+v", offer)
+		}
+		must(cid.FollowRoom(t.Context(), old, successor.ID))(t)
+		cid.untilSays("before")
 	})
 }
 

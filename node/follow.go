@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/devicebook"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/mailing"
 	"tertulia/node/internal/replica"
@@ -47,8 +48,7 @@ func errNoOffer(r *replica.Room) error {
 func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Offer) (chat.Room, error) {
 	v := old.View()
 	successor := n.rooms.Room(offer.Successor)
-	isInside := successor != nil && successor.View().Inside() && !successor.View().IsLeft()
-	if !isInside && !slices.Contains(offer.Kept, n.host.Device) {
+	if !isInside(successor) && !slices.Contains(offer.Kept, n.host.Device) {
 		return chat.Room{}, chat.Errorf(chat.CodeForbidden, "%s continues %s without this computer.",
 			v.TitleOf(offer.By), v.Meta.Name).
 			WithHint("Ask them for an invite to the new room.")
@@ -177,16 +177,37 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 	if r == nil {
 		return
 	}
+	room.Offers = n.withJoinedIncluded(r.View(), room.Offers)
 	for _, old := range n.rooms.Predecessors(r) {
 		room.Continues = append(room.Continues, old.ID.String())
 		if host.IsOwner(ctx) {
-			room.Offers = slices.Concat(old.View().Room.Offers, room.Offers)
+			room.Offers = slices.Concat(n.withJoinedIncluded(old.View(), old.View().Room.Offers), room.Offers)
 		}
 	}
 	unanswered := []chat.WaitReason{chat.WaitAdmission, chat.WaitInviters, chat.WaitMember}
 	if len(room.Continues) > 0 && room.State == chat.Joining && slices.Contains(unanswered, room.Waiting.Reason) {
 		room.Waiting = chat.Waiting{Reason: chat.WaitFollower}
 	}
+}
+
+// withJoinedIncluded returns a copy of the offers in old. An offer that has left this device out includes it once the device has
+// joined the successor by an invite.
+func (n *Node) withJoinedIncluded(old *roomview.View, offers []chat.Offer) []chat.Offer {
+	offers = slices.Clone(offers)
+	isOwn := func(computer string) bool { return computer == old.ComputerOf(n.host.Device) }
+	for i := range offers {
+		o := &offers[i]
+		if id, _ := devicebook.ID(o.Successor); !o.Included && isInside(n.rooms.Room(id)) {
+			o.Included = true
+			o.LeftOut = slices.DeleteFunc(slices.Clone(o.LeftOut), isOwn)
+		}
+	}
+	return offers
+}
+
+// isInside reports whether this device takes part in a successor, which may be nil.
+func isInside(successor *replica.Room) bool {
+	return successor != nil && successor.View().Inside() && !successor.View().IsLeft()
 }
 
 // tendSuccessors does what following leaves for later, until ctx is done. It moves phones, mailboxes and removals to a

@@ -246,6 +246,7 @@ func (r *Room) buildComponents() {
 		expel:     r.Expel,
 	}
 	r.sharing = &sharing{
+		saidGone:   make(peerSessions),
 		ID:         r.ID,
 		Host:       r.Host,
 		state:      r.shared,

@@ -26,7 +26,8 @@ type sharing struct {
 	presence   *presence
 	separation *separation
 
-	reconciled uint64 // the version of the connections at the last reconcile
+	saidGone   peerSessions // the session in which each peer has reported that it is a former member
+	reconciled uint64       // the version of the connections at the last reconcile
 }
 
 // reconcileFor calls reconcile, if needed, before a message from d is handled. It is cheap when nothing has
@@ -114,8 +115,9 @@ func (sh *sharing) isIsolated() bool {
 	}
 	g := state.core.Graph()
 	graphHasDeparture := !g.Keeps(state.device)
+	sh.noteGonePeers()
 	for d, p := range sh.Host.Connections.Sharing(sh.ID) {
-		isMember := g.Keeps(d) || sh.strangers.HasVoucher(d)
+		isMember := (g.Keeps(d) || sh.strangers.HasVoucher(d)) && sh.saidGone[d] != p.Session
 		hasPushedRemoval := sh.strangers.shownRemoval[d] == p.Session
 		isNewConnection := time.Since(p.Since) < RemovalGrace
 		hasReasonToTalk := graphHasDeparture || hasPushedRemoval || isNewConnection
@@ -124,6 +126,18 @@ func (sh *sharing) isIsolated() bool {
 		}
 	}
 	return true
+}
+
+// noteGonePeers records the peers that report being former members. Each of two removed devices may know only of its own removal.
+func (sh *sharing) noteGonePeers() {
+	sharing := sh.Host.Connections.Sharing(sh.ID)
+	for _, r := range sh.state.core.Order().Replicas {
+		p, isSharing := sharing[r.Origin.Device]
+		mayBeOutdated := time.Since(p.Since) < RemovalGrace // the status may be from an earlier connection
+		if isSharing && r.Former && !mayBeOutdated {
+			sh.saidGone[r.Origin.Device] = p.Session
+		}
+	}
 }
 
 // transfers performs the core's sends, its fetches from peers and its reads from the local disk.

@@ -462,7 +462,7 @@ type Reader struct {
 // ShouldProgress reports whether the room has tentative entries and nothing known prevents them from becoming
 // final.
 func (v *View) ShouldProgress() bool {
-	takesPart := v.Self && v.Room.State == chat.Joined
+	takesPart := v.Self && v.Room.State == chat.Joined && !v.IsContinued()
 	if v.Order.Tentative == 0 || !takesPart {
 		return false
 	}

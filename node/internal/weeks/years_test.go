@@ -131,10 +131,13 @@ func (w *world) awaitInClub(d *device, id string) {
 
 // followOffers agrees to the offers that a computer shows, as far as the node allows that.
 func (w *world) followOffers(d *device) {
-	room := w.clubAt(d)
-	for _, offer := range room.Offers {
-		_, err := d.node.FollowRoom(w.ctx, room.ID, offer.Successor)
-		w.trace("  %s follows to %.8s: %v", d.name, offer.Successor, err)
+	rooms, err := d.node.Rooms(w.ctx)
+	w.must(err)
+	for _, room := range rooms {
+		for _, offer := range room.Offers {
+			_, err := d.node.FollowRoom(w.ctx, room.ID, offer.Successor)
+			w.trace("  %s follows to %.8s: %v", d.name, offer.Successor, err)
+		}
 	}
 }
 
@@ -406,13 +409,41 @@ func (w *world) endYears() {
 		knowsNobody := room.ID != newest && room.Online == 1 && w.dht == nil
 		if isLeftOut || knowsNobody {
 			w.inviteToClub(inviter, d)
+			w.pass(visit) // the newcomer may remove its person's earlier computer, which ends the open invites
+			w.followOffers(d)
 		}
 		w.awaitInClub(d, newest)
 	}
 	w.talk(all...)
+	newest = w.restoreMajority(all)
 	w.await(promiseToGoOn, func() error { return w.checkFinalEverywhere(all, newest) })
 	w.snoop(all...)
 	w.rest(step{args: []string{restPeriod.String()}})
+}
+
+// restoreMajority does what the screens advise if the voters are lost for good. The creator repairs the order, or else
+// somebody continues the group. It returns the id of the newest room.
+func (w *world) restoreMajority(all []*device) string {
+	w.pass(visit)
+	room := w.clubAt(all[0])
+	if room.Waiting.Reason != chat.WaitReturn {
+		return room.ID
+	}
+	for _, d := range all {
+		err := w.during(func() error { return d.node.RecoverRoom(w.ctx, room.ID) })
+		w.trace("  %s repairs the order: %v", d.name, err)
+		if err == nil {
+			return room.ID
+		}
+	}
+	successor, err := all[0].node.ContinueRoom(w.ctx, chat.ContinueOptions{Room: room.ID})
+	if err != nil {
+		w.fail(promiseToGoOn, err)
+	}
+	w.years.rooms = append(w.years.rooms, successor.ID)
+	w.spendTime(all...)
+	w.talk(all...)
+	return successor.ID
 }
 
 // checkFinalEverywhere checks that each of the computers has what any of them has written in a room, as a final message.
