@@ -94,8 +94,18 @@ func TestMembersAreWarnedIfApprovalRuleLapsesWithoutSystemLine(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob := anaWithBob(t)
 		ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		bob.until("he has the rule", func() bool { return len(bob.state(lobby).Rules) == 1 })
+		applicant := start(t, loopback(t, "applicant"))
+		id := must(applicant.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t).ID
+		ana.untilNewcomers(1)
 		ana.succeeds(ana.inner().Resign(t.Context())) // as an earlier version leaves
 		bob.until("he is warned", func() bool { _, ok := bob.warned(chat.WarnNoApproval); return ok })
+
+		applicant.until("the request has ended", func() bool { return applicant.state(id).State != chat.Joining })
+		if room := applicant.state(id); room.Waiting.Reason != chat.WaitRevoked {
+			t.Fatalf("nobody has approved the applicant, whose room is %+v", room)
+		}
+		applicant.join(bob.invite(chat.InviteOptions{}))
 	})
 }
 

@@ -198,7 +198,7 @@ func adminWarning(w chat.Warning) (message, hint string) {
 	switch w.Kind {
 	case chat.WarnNoApproval:
 		message = fmt.Sprintf(
-			"%s no longer has an administrator, so newcomers need no approval: anybody with an invite can join.",
+			"%s no longer has an administrator, so newcomers need no approval: anybody with a new invite, or a code for phones, can join.",
 			w.Room)
 		hint = fmt.Sprintf("To require approval again, continue the room as its new administrator: tertulia rooms continue %.12s", w.RoomID)
 		return message, hint

@@ -212,6 +212,14 @@ func (g *Graph) PredatesApproval(key ordering.InviteKey) bool {
 	return at >= 0 && m.adminsAdmit(m.all) && !m.adminsAdmit(m.list[at].past)
 }
 
+// PredatesLapse reports whether approval has ended with the room's last administrator, and the invite with the given key was
+// made without knowledge of that. Its author expected that somebody would approve its holders.
+func (g *Graph) PredatesLapse(key ordering.InviteKey) bool {
+	m := &g.members
+	at := m.find(m.all, key)
+	return at >= 0 && g.RuleLapsed(ordering.Ask) && len(m.admins(m.list[at].past)) > 0
+}
+
 // LostInvite is an invite that a removal has ended before it was used up.
 type LostInvite struct {
 	ordering.Invite

@@ -201,9 +201,11 @@ func (r Manager) missesRemoval(ctx context.Context, key ordering.InviteKey) bool
 }
 
 // predatesApproval reports whether a member who was away could admit the holder of an invite without the approval that the
-// room requires. Such a member does not know a new invite either.
+// room requires. Such a member does not know a new invite either. It also reports whether the invite has ended with that rule.
 func (r Manager) predatesApproval(ctx context.Context, key ordering.InviteKey) bool {
-	predates, err := replica.Inspect(ctx, r.Room, func(c *core.Core) bool { return c.Graph().PredatesApproval(key) })
+	predates, err := replica.Inspect(ctx, r.Room, func(c *core.Core) bool {
+		return c.Graph().PredatesApproval(key) || c.Graph().PredatesLapse(key)
+	})
 	return predates || err != nil
 }
 

@@ -178,6 +178,8 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 		answer <- wire.JoinReply{Refused: wire.RefusedDeclined}
 	case problem != "" && problem != dag.NeedsCreator:
 		answer <- wire.JoinReply{Refused: string(problem)}
+	case g.PredatesLapse(c.Invite):
+		answer <- wire.JoinReply{Refused: wire.RefusedRevoked}
 	case isLate && !cameInTime:
 		answer <- wire.JoinReply{Refused: wire.RefusedExpired}
 	case r.Host.Mailbox: // a mailbox cannot write entries (M1)
