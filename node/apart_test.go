@@ -14,6 +14,21 @@ import (
 
 // These tests are about things that people do at the same time on computers that are apart.
 
+func TestMessagesThatAReadmittedMemberHasMissedAreUnread(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+		time.Sleep(meetingTime)
+		before := bob.state(lobby).Unread
+		ana.tell("in the meantime")
+		bob.join(ana.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		bob.wantUnread(before + 1)
+	})
+}
+
 func TestRemovedDeviceRefusesItsOldInviteWithoutAnAdministrator(t *testing.T) {
 	t.Parallel()
 	for _, hasRemovalInGraph := range []bool{true, false} {

@@ -331,11 +331,11 @@ func (ls *lines) followsAdmission(e *ordering.Entry) bool {
 	return !isInEarlierStay && g.WasMemberAt(e.ID(), self)
 }
 
-// wasAlreadyIn reports whether this device has taken part in the room without a break since before e was written.
+// wasAlreadyIn reports whether this device has taken part in the room before e was written, and has kept its history.
 func (ls *lines) wasAlreadyIn(e *ordering.Entry) bool {
 	g, self := ls.state.core.Graph(), ls.state.self
 	hasWritten := g.Holds(ordering.EntryID{Origin: self, Seq: 1})
-	return hasWritten && !g.EverWent(self.Device) && !g.SeemsOlder(e.ID(), e.WallMS, self.Device)
+	return hasWritten && (g.EverWent(self.Device) || !g.SeemsOlder(e.ID(), e.WallMS, self.Device))
 }
 
 // AddKey adds an already persisted room key to the key ring and decrypts the stored entries that need it.
