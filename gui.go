@@ -74,7 +74,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		OnOpen:  func(room string) { fyne.Do(func() { win.OpenRoom(room) }) },
 		OnTray:  func() { fyne.Do(func() { win.TrayChanged() }) },
 	})
-	var restored atomic.Bool
+	var restored, startsAfresh atomic.Bool
 	config := ui.Config{
 		Source:       first,
 		Settings:     settings.Value,
@@ -106,6 +106,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 			restored.Store(err == nil)
 			return err
 		},
+		StartAfresh: func() { startsAfresh.Store(true) },
 		Use: func(ctx context.Context, links string) (ui.Source, error) {
 			c, err := w.Use(ctx, links)
 			if err != nil {
@@ -144,10 +145,15 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		win.OpenLink(w.Link)
 	}
 	err = run(ctx, a, win, w, desk)
-	if err == nil && restored.Load() {
+	switch {
+	case err != nil:
+		return err
+	case restored.Load():
 		return cli.ErrStartAnew
+	case startsAfresh.Load():
+		return cli.ErrStartEmpty
 	}
-	return err
+	return nil
 }
 
 // sourceOf returns the window's data source: the remote nodes that c is attached to, or the local node if c

@@ -29,7 +29,7 @@ type Build struct {
 	Commit  string // if "", Main uses the Go build info
 	Keyring bool   // whether the system keyring may be used
 	// OpenWindow shows the window until it is closed or ctx ends, then returns
-	// nil, or ErrStartAnew. It is called on the main goroutine. It is nil in a build that has no
+	// nil, ErrStartAnew or ErrStartEmpty. It is called on the main goroutine. It is nil in a build that has no
 	// window.
 	OpenWindow func(ctx context.Context, w Window) error
 	// AskPassphrase shows a dialog that asks for the passphrase of the data in dir until open accepts it. It
@@ -97,6 +97,9 @@ func LabOpener() func(ctx context.Context, language string) (url string, err err
 
 // ErrStartAnew is returned by OpenWindow to restart the program after a backup was restored.
 var ErrStartAnew = serve.ErrStartAnew
+
+// ErrStartEmpty is returned by OpenWindow to move the data directory aside, and restart the program.
+var ErrStartEmpty = serve.ErrStartEmpty
 
 // Main runs the command that the arguments of the process name, and exits.
 func Main(b Build) {

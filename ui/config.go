@@ -68,6 +68,9 @@ type Config struct {
 	// chat.CodeForbidden if the passphrase is wrong.
 	Backup, Restore func(ctx context.Context, file, passphrase string) error
 
+	// StartAfresh makes the program move its data aside and restart, after the window closes. It may be nil.
+	StartAfresh func()
+
 	// Use returns a Source for the remote nodes named by the attach links, or for the local node if links is
 	// "". The choice persists across restarts. The error code is chat.CodeUnreachable if no node answers,
 	// chat.CodeExpired if a link is no longer valid, and chat.CodeForbidden if a link lacks permissions that

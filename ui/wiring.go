@@ -113,6 +113,8 @@ func newDialogs(w *Window) *dialogs {
 		SetPassphrase: c.SetPassphrase,
 		Backup:        c.Backup,
 		Restore:       c.Restore,
+		StartAfresh:   c.StartAfresh,
+		IsRemote:      w.isRemote,
 		Links:         c.Links,
 		UseLinks:      w.useLinks,
 		DeleteRoom:    d.rooms.DeleteRoom,

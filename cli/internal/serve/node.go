@@ -3,6 +3,7 @@
 package serve
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -236,6 +237,9 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 	}
 	if err == nil {
 		err = s.run(ctx)
+	}
+	if errors.Is(err, ErrStartEmpty) {
+		err = cmp.Or(setCopyAside(cfg.Dir, time.Now()), ErrStartAnew)
 	}
 	if errors.Is(err, ErrStartAnew) {
 		return restart()

@@ -244,6 +244,9 @@ func awaitWindow(ctx context.Context, dir, link string) bool {
 // ErrStartAnew is returned by OpenWindow to restart the program after a backup was restored.
 var ErrStartAnew = errors.New("cli: to be started anew")
 
+// ErrStartEmpty is returned by OpenWindow to move the data directory aside, and restart the program.
+var ErrStartEmpty = errors.New("cli: to be started with empty data")
+
 // restart restarts the program with the same arguments, replacing this process where the system allows.
 // That is needed because a process can open its window only once.
 func restart() error {

@@ -47,7 +47,7 @@ arrived. In a script, it never asks.`,
 		servesPhones := roomtext.MayWrite(&was) && roster.ServesPhones(&was, members)
 		if servesPhones {
 			env.Tell(
-				"People on phones are connected through your computer. "+
+				"People on phones may depend on your computer. "+
 					"When you leave, they need a code from another member, unless their pages can switch to another computer.", "")
 		}
 		if lastAdmin {

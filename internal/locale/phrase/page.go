@@ -10,6 +10,7 @@ const (
 	PageNotRunning    = "Tertulia is not running on this computer. Run its command “open” again."
 	PageInviteNeeds   = "This link and its code need Tertulia on a computer."
 	PageFull          = "Too many people are connected to this computer. The page keeps trying."
+	PageOnlyHere      = "What you write here is stored only at this address. Keep this page open, or open it again later."
 	PageOfflineCard   = "There is no connection, so what you see may be out of date."
 	PageOffline       = "There is no connection. Try again in a moment."
 	PageLater         = "This is sent as soon as there is a connection."

@@ -28,6 +28,7 @@ type Node struct {
 	Mu        sync.Mutex                // guards the other fields
 	State     chat.View                 // returned by View
 	Messages  map[string][]chat.Message // by room id, in order
+	Unlinked  bool                      // the person has removed this device
 	Calls     []string                  // log of the mutating calls, and of Info and Status
 	edits     []chat.Draft              // the edits, deletions and reactions that were sent
 	Reads     []string                  // log of the calls to View, Room and Page
@@ -223,6 +224,11 @@ func (n *Node) Status(context.Context) (chat.Status, error) {
 
 // Devices implements chat.Interactive.
 func (n *Node) Devices(context.Context) ([]chat.Device, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	if n.Unlinked {
+		return nil, chat.Errorf(chat.CodeForbidden, "This device has been removed from your linked devices.")
+	}
 	return []chat.Device{{Name: "desk", Self: true}, {Name: "laptop", PeerID: "p2"}}, nil
 }
 

@@ -148,6 +148,7 @@ var commonWords = map[string]string{
 	"PageNotRunning":    phrase.PageNotRunning,
 	"PageOffline":       phrase.PageOffline,
 	"PageOfflineCard":   phrase.PageOfflineCard,
+	"PageOnlyHere":      phrase.PageOnlyHere,
 	"PageOutboxFull":    phrase.PageOutboxFull,
 	"PagePhones":        phrase.PagePhones,
 	"PagePhonesAddress": phrase.PagePhonesAddress,

@@ -55,11 +55,24 @@ func (d *Dialogs) ShowDevices() {
 			kit.SetParagraph(about, texts.Removed)
 		}
 		list.RemoveAll()
+		if len(devices) == 0 && d.StartAfresh != nil && !d.IsRemote() {
+			list.Add(kit.NewButton(kit.Tr(phrase.StartAfresh), nil, d.askToStartAfresh))
+		}
 		for _, device := range devices {
 			list.Add(d.deviceRow(device))
 		}
 		s.Fit()
 	})
+}
+
+// askToStartAfresh offers to restart with empty data, which a removed device needs in order to be linked again.
+func (d *Dialogs) askToStartAfresh() {
+	title := kit.Tr(phrase.StartAfresh)
+	about := kit.Small(kit.Tr(phrase.StartAfreshAbout, locale.Args{"Folder": d.Dir}))
+	kit.NewSheet(d.Win, title, kit.Tr(phrase.Cancel), title, about, func() {
+		d.StartAfresh()
+		d.App.Quit()
+	}).Show()
 }
 
 func (d *Dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
@@ -171,6 +184,9 @@ type Dialogs struct {
 	HasPassphrase   func() bool
 	SetPassphrase   func(now, next string) error
 	Backup, Restore func(ctx context.Context, file, passphrase string) error
+	StartAfresh     func()
+	// IsRemote reports whether the window shows another computer's node.
+	IsRemote func() bool
 
 	// Links returns the attach links that were used last. It may be nil.
 	Links func() string

@@ -40,6 +40,24 @@ func TestRemovingDeviceNeedsConfirmation(t *testing.T) {
 	})
 }
 
+func TestRemovedDeviceOffersToStartAfresh(t *testing.T) {
+	n, s := open(t)
+	n.Unlinked = true
+	started := false
+	s.dialogs.StartAfresh = func() { started = true }
+	s.dialogs.IsRemote = func() bool { return false }
+	s.dialogs.ShowDevices()
+	s.Until("the offer", func() bool { return s.Button(phrase.StartAfresh) != nil })
+	s.Press(phrase.StartAfresh)
+	if started {
+		t.Fatal("the program restarts without a question")
+	}
+	s.Press(phrase.StartAfresh)
+	if !started {
+		t.Error("the program does not restart")
+	}
+}
+
 func TestStoragePageAsksBeforeDeletingOnlyCopy(t *testing.T) {
 	n, s := open(t)
 	asks := func() bool { return s.Reads(phrase.SpaceOnly) }

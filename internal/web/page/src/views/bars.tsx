@@ -1,7 +1,9 @@
 // The bars between the header and the messages: questions, open cards, notices and pins.
 import { useEffect, useRef, useState } from "preact/hooks";
+import { formerServers } from "../model/carry";
 import { anywhere } from "../model/link";
 import { missedIn } from "../model/missed";
+import { unsentTexts } from "../model/outbox";
 import { saved } from "../model/saved";
 import { chatShown, openVotes, state, toastIsInChat, update } from "../model/state";
 import { act, go } from "../model/view";
@@ -20,6 +22,13 @@ function behindNotice(): string | undefined {
   return state.lacked.length > 0 ? t("PageBehind", host) : undefined;
 }
 
+/** Says why there is no connection. A user who also knows other addresses learns that unsent messages are not sent from those. */
+function offlineNotice(): string | undefined {
+  if (state.expired) return "";
+  const mayOpenAnother = formerServers().length > 0 && unsentTexts().length > 0;
+  return state.notice && mayOpenAnother ? `${state.notice} ${t("PageOnlyHere")}` : state.notice;
+}
+
 /**
  * On a small screen, shows only the most urgent bar, with a button that steps to the next. The most urgent bar returns when
  * a bar appears or goes, or a vote opens. While the user has stepped away from an open vote, the button shows the vote's icon.
@@ -30,7 +39,7 @@ export function Bars({ room }: { room: string }) {
   const newcomer = head.newcomers?.[0];
   const behind = behindNotice();
   const banner = behind ?? head.banner;
-  const notice = state.online ? banner : state.expired ? "" : state.notice;
+  const notice = state.online ? banner : offlineNotice();
   const votes = openVotes().map(({ id }) => id);
   const canMove = state.online && !state.mailboxAway && !!anywhere();
   const offersMailbox = canMove && !state.door?.mine && !saved.get("answeredAnywhere");
