@@ -51,7 +51,9 @@ func TestRemovedDeviceRefusesItsOldInviteWithoutAnAdministrator(t *testing.T) {
 			_, err := bob.JoinRoom(t.Context(), old)
 			wantCode(t, err, chat.CodeForbidden)
 
-			switchOn(ana)
+			switchOff(bob)
+			bob.cfg.Join = []string{old} // as a service that repeats its flags
+			switchOn(ana, bob)
 			bob.join(ana.invite(chat.InviteOptions{}))
 		})
 	}

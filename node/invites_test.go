@@ -290,7 +290,7 @@ func TestOldLinkDoesNotBringBackTheRoomsOldName(t *testing.T) {
 		time.Sleep(meetingTime)
 		ana.succeeds(ana.RemoveMember(t.Context(), id, "Bob"))
 		time.Sleep(meetingTime)
-		must(bob.useInvite(t.Context(), link))(t)
+		must(bob.joinRoom(t.Context(), link))(t)
 		time.Sleep(meetingTime)
 		if name := bob.state(id).Name; name != "choir" {
 			t.Errorf("the room is called %q", name)

@@ -89,17 +89,23 @@ func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 // retries until it is admitted or refused. If the device is already a member, JoinRoom returns the existing
 // room.
 func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
-	switch old, offer := n.offerBehind(link); {
-	case offer != nil:
-		return n.follow(ctx, old, offer)
-	case old != nil:
-		return chat.Room{}, errNoOffer(old)
-	}
 	l, unusable := readInvite(link, n.host.Now())
 	if r := n.rooms.Room(l.Room); r != nil && unusable == nil && !r.IsArchive() {
 		if err := r.CheckReturn(ctx, l); err != nil {
 			return chat.Room{}, err
 		}
+	}
+	return n.joinRoom(ctx, link)
+}
+
+// joinRoom is like JoinRoom, but also takes an invite from before this device's removal. Config.Join repeats its invites at
+// each start, and must not prevent that start.
+func (n *Node) joinRoom(ctx context.Context, link string) (chat.Room, error) {
+	switch old, offer := n.offerBehind(link); {
+	case offer != nil:
+		return n.follow(ctx, old, offer)
+	case old != nil:
+		return chat.Room{}, errNoOffer(old)
 	}
 	room, err := n.useInvite(ctx, link)
 	if err != nil {
@@ -107,6 +113,7 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	}
 	id, _ := devicebook.ID(room.ID)
 	r := n.rooms.Room(id)
+	l, unusable := readInvite(link, n.host.Now())
 	if r != nil && unusable == nil && room.State == chat.Joined {
 		if err := r.SaveInvite(ctx, l); err != nil {
 			return room, err

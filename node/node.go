@@ -502,7 +502,7 @@ func (n *Node) startUp(ctx context.Context) error {
 		n.awaitRelay(ctx)
 	}
 	for _, link := range n.cfg.Join {
-		if _, err := n.JoinRoom(ctx, link); err != nil {
+		if _, err := n.joinRoom(ctx, link); err != nil {
 			return err
 		}
 	}
