@@ -29,6 +29,27 @@ func TestMessagesThatAReadmittedMemberHasMissedAreUnread(t *testing.T) {
 	})
 }
 
+func TestUnlinkedDeviceClosesTheConversationsThatItsRemovalHasNotReached(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		laptop := bob.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(bob)
+		direct, _ := laptop.writeTo("Ana", "from the laptop")
+		time.Sleep(meetingTime)
+		switchOff(ana, laptop)
+		switchOn(bob)
+		bob.succeeds(bob.RemoveDevice(t.Context(), "laptop"))
+		switchOn(laptop)
+		time.Sleep(meetingTime)
+		if waiting := laptop.state(direct).Waiting; !waiting.Unlinked {
+			t.Errorf("the direct conversation waits with %+v", waiting)
+		}
+	})
+}
+
 func TestRemovedDeviceRefusesItsOldInviteWithoutAnAdministrator(t *testing.T) {
 	t.Parallel()
 	for _, hasRemovalInGraph := range []bool{true, false} {

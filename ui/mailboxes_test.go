@@ -229,8 +229,8 @@ func TestRecoveryIsOfferedAfterMailboxWasRemoved(t *testing.T) {
 	changeNode(n, func() { n.State.Rooms[0].Waiting = chat.Waiting{Reason: chat.WaitReturn, Members: []string{"attic"}} })
 	s.Until("the wait", func() bool { return s.room("a").Waiting.Reason != "" })
 	s.openMailboxes()
-	s.Press(phrase.Recover)
-	s.Press(phrase.Recover)
+	s.Press(phrase.RepairOrder)
+	s.Press(phrase.RepairOrder)
 	s.WaitForCalls(n, "recover", "recover a")
 }
 

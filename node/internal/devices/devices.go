@@ -109,7 +109,12 @@ func (ds *Devices) Removed() bool {
 		})
 	}
 	isUnlinked := func(v *roomview.View) bool { return v.Room.Waiting.Unlinked }
-	return ds.countRooms(isUnlinked) > 0 && ds.countRooms((*roomview.View).Inside) == 0
+	// The removal reaches the other rooms only when their members are online. A group that has no other device of the person
+	// may have been joined afterwards.
+	mayBeNewer := func(v *roomview.View) bool {
+		return v.Inside() && !v.Private() && len(v.DevicesWith(ds.host.Device)) <= 1
+	}
+	return ds.countRooms(isUnlinked) > 0 && ds.countRooms(mayBeNewer) == 0
 }
 
 func (ds *Devices) countRooms(counts func(*roomview.View) bool) (rooms int) {

@@ -178,11 +178,11 @@ func TestRoomSheetOffersRecoveryWithoutLostComputers(t *testing.T) {
 	if !strings.Contains(s.Words(), "final with Carla online") {
 		t.Errorf("the sheet does not say for whom the room waits: %q", s.Words())
 	}
-	s.Press(phrase.Recover)
+	s.Press(phrase.RepairOrder)
 	if s.Host.Win.Canvas().Focused() != s.Button(phrase.Cancel) {
 		t.Error("Enter alone goes on without them")
 	}
-	s.Press(phrase.Recover)
+	s.Press(phrase.RepairOrder)
 	s.WaitForCalls(n, "recover", "recover a")
 }
 

@@ -37,12 +37,12 @@ func (d *Dialogs) orderSection(s *kit.Sheet, room chat.Room, creator bool) fyne.
 
 // recoverRow says that room waits for the named members. If may is set, it offers to go on without them.
 func (d *Dialogs) recoverRow(s *kit.Sheet, room chat.Room, names string, may bool) fyne.CanvasObject {
-	title, why, _ := recoveryPhrases(&room.Waiting)
+	why, _ := recoveryPhrases(&room.Waiting)
 	why = kit.Tr(why, locale.Args{"Names": names, "Former": kit.Lang().Names(room.Waiting.Former)})
 	if !may {
 		return kit.Small(why)
 	}
-	words := kit.RowWords{Icon: theme.ComputerIcon(), Title: kit.Tr(title), Below: why}
+	words := kit.RowWords{Icon: theme.ComputerIcon(), Title: kit.Tr(phrase.RepairOrder), Below: why}
 	if room.Waiting.Reason == chat.WaitSplit || room.Waiting.Restored { // unlike absence, these are faults
 		words.Icon, words.Danger = theme.WarningIcon(), true
 	}
@@ -101,25 +101,25 @@ func waitsForFormer(r *chat.Room, members []chat.Member) bool {
 // askRecover offers to recover the room without the members whose computers are lost, so that messages become
 // final again.
 func (d *Dialogs) askRecover(room chat.Room) {
-	title, _, about := recoveryPhrases(&room.Waiting)
+	_, about := recoveryPhrases(&room.Waiting)
 	about = kit.Tr(about, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)})
-	d.Confirm(kit.Tr(title), about, kit.Tr(title), func(s *kit.Sheet) {
+	d.Confirm(kit.Tr(phrase.RepairOrder), about, kit.Tr(phrase.RepairOrder), func(s *kit.Sheet) {
 		s.Action.Disable()
 		d.Calls.Do(func(ctx context.Context) error { return d.Node.RecoverRoom(ctx, room.ID) }, s.Done)
 	})
 }
 
-// recoveryPhrases returns the name of the recovery that ends a wait, the reason for it, and its consequences.
-func recoveryPhrases(w *chat.Waiting) (title, why, about string) {
+// recoveryPhrases returns the reason for the recovery that ends a wait, and its consequences.
+func recoveryPhrases(w *chat.Waiting) (why, about string) {
 	switch {
 	case w.Reason == chat.WaitSplit:
-		return phrase.RepairOrder, phrase.RepairOrderNeeds, phrase.RepairOrderAbout
+		return phrase.RepairOrderNeeds, phrase.RepairOrderAbout
 	case w.Restored:
-		return phrase.Recover, phrase.RecoverOldNeeds, phrase.RecoverOldAbout
+		return phrase.RecoverOldNeeds, phrase.RecoverOldAbout
 	case w.Removed:
-		return phrase.RepairOrder, phrase.RemovedVoters, phrase.RecoverRemovedAbout
+		return phrase.RemovedVoters, phrase.RecoverRemovedAbout
 	case len(w.Former) > 0:
-		return phrase.Recover, phrase.PassedVotes, phrase.RecoverAbout
+		return phrase.PassedVotes, phrase.RecoverAbout
 	}
-	return phrase.Recover, phrase.RecoverNeeds, phrase.RecoverAbout
+	return phrase.RecoverNeeds, phrase.RecoverAbout
 }
