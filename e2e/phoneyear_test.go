@@ -138,6 +138,29 @@ func TestPhonesKeepWorkingAndAreNotifiedOnceWhileChairsNodeIsOffline(t *testing.
 
 func TestJoinCodeUnknownToFallbackMemberIsNotReportedAsInvalid(t *testing.T) {
 	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	earlier := h.joins(h.address, "Eva")
+	earlier.mayAsk(other)
+	earlier.knowsServers("Bruno") // so Bruno knows of the first code only
+	second.kill()
+	p := h.joins(h.host.phoneAddress("lobby", "--expires", "30d").URL, "Bia")
+	p.mayAsk(other)
+	p.knowsServers("Bruno")
+	h.host.kill()
+	second.up()
+	p.sees(saying("status", "is off, or has stopped the code"))
+	p.writes("While the host is off")
+	h.host.up()
+	second.has("lobby", "While the host is off")
+}
+
+func TestPhoneFailsOverToAMemberThatLearnsItsCodeFromTheMailbox(t *testing.T) {
+	t.Parallel()
 	a := newAssociation(t, "")
 	second, _ := a.admits("Bruno")
 	a.chair.command("rooms", "phones", "lobby", "on")
@@ -147,9 +170,7 @@ func TestJoinCodeUnknownToFallbackMemberIsNotReportedAsInvalid(t *testing.T) {
 	p.knowsServers("Ana")
 	second.stop()
 	a.chair.up()
-	p.sees(saying("status", "The computer of Bruno is off, or has stopped the code"))
 	p.writes("While Bruno is off")
-	second.up()
 	a.chair.has("lobby", "While Bruno is off")
 }
 
