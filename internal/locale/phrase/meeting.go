@@ -19,7 +19,7 @@ const (
 
 // Meeting texts shared by the window and the web page.
 const (
-	MeetUnsent    = "Your vote waits to be sent. Nobody else has it yet."
+	MeetUnsent    = "Your vote waits to be sent. No other member’s computer has it yet."
 	MeetStranded  = "Nobody else has your vote. Because you were removed, it may never count."
 	MeetNoQuorum  = "The quorum is not reached: {{.Some}} of the {{.All}} votes needed."
 	MeetAlone     = "Nobody else is online. Votes that have not reached you yet may not count. Until the close is final, a vote by somebody who has not heard of it may still count."

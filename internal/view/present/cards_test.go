@@ -62,6 +62,8 @@ func TestCardWarnsOfUnsentVoteUntilAnotherMemberReceivesIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	says("cut off", phrase.MeetUnsent)
+	room.PhonesHere = 1
+	says("with only a phone connected", phrase.MeetUnsent)
 	room.Waiting.Reason = ""
 	v, _ := s.votes.byCard.Load("Shed")
 	v.(*vote).overdue.Store(true)

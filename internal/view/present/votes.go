@@ -80,8 +80,9 @@ func (vs *votes) mark(
 		}
 		info, err := node.Info(ctx, room.ID, v.id)
 		isDelivered := err == nil && (info.Message.Received != 1 || info.Message.Mailed)
-		// Phones served by this node already see the vote.
-		remoteAudience := roomtext.HasAudience(room) && room.PhonesHere == 0 || isRemoved(room)
+		// A meeting with phones takes place at this node, so its votes have arrived. A poll also waits for absent members.
+		isMeetingHere := room.PhonesHere > 0 && card.Type != chat.CardPoll
+		remoteAudience := roomtext.HasAudience(room) && !isMeetingHere || isRemoved(room)
 		switch {
 		case card.Final, chat.CodeOf(err) == chat.CodeNotFound, isDelivered:
 			vs.byCard.CompareAndDelete(key, v)
