@@ -69,11 +69,7 @@ func TestPhoneFailsOverToAnotherMemberUntilItsCodeIsRevoked(t *testing.T) {
 func TestPhoneOnFallbackMemberMovesThereWhenOriginalHostStopsAgain(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
-	second := h.village.laptop(2)
-	second.up()
-	second.joins(h.host.command("invite"), "joined")
-	second.attach("Bruno")
-	other := second.phoneAddress("lobby").URL
+	_, other := h.admitsBruno()
 	origin, _, _ := strings.Cut(other, "/#")
 	const knowsOther = `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes(%s))`
 
@@ -96,11 +92,7 @@ func TestPhoneOnFallbackMemberMovesThereWhenOriginalHostStopsAgain(t *testing.T)
 func TestPhoneFindsAMemberThatReturnsAfterItsHostHasGone(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
-	second := h.village.laptop(2)
-	second.up()
-	second.joins(h.host.command("invite"), "joined")
-	second.attach("Bruno")
-	other := second.phoneAddress("lobby").URL
+	second, other := h.admitsBruno()
 	const knows = `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes(%q))`
 
 	p := h.joins(h.address, "Bia")
@@ -191,11 +183,7 @@ func TestEditsAndDeletionsStayOnThePageAtAMemberThatHasMissedThem(t *testing.T) 
 func TestPhoneUsesItsEarlierCodeAtAMemberThatHasMissedTheNewOne(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
-	second := h.village.laptop(2)
-	second.up()
-	second.joins(h.host.command("invite"), "joined")
-	second.attach("Bruno")
-	other := second.phoneAddress("lobby").URL
+	second, other := h.admitsBruno()
 	p := h.joins(h.address, "Bia")
 	p.mayAsk(other)
 	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
@@ -255,11 +243,7 @@ func TestPhoneHoldsBackMessagesAtAMemberThatHasMissedARemoval(t *testing.T) {
 func TestQueuedVoteReplyAndChangesWaitAtAMemberThatLacksTheirMessages(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
-	second := h.village.laptop(2)
-	second.up()
-	second.joins(h.host.command("invite"), "joined")
-	second.attach("Bruno")
-	other := second.phoneAddress("lobby").URL
+	second, other := h.admitsBruno()
 	p := h.joins(h.address, "Bia")
 	p.mayAsk(other)
 	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
@@ -320,11 +304,7 @@ func TestPhoneDoesNotCallAnAcceptedVoteLateWhenAnotherMemberRefusesItsCopy(t *te
 func TestPhoneResendsAMessageThatWasReadOnlyAtItsLostHost(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
-	second := h.village.laptop(2)
-	second.up("--priority", "-1") // the vote stays with the first node, so the message stays tentative
-	second.joins(h.host.command("invite"), "joined")
-	second.attach("Bruno")
-	other := second.phoneAddress("lobby").URL
+	second, other := h.admitsBruno("--priority", "-1") // the vote stays with the first node, so the message stays tentative
 
 	bia, caio := h.joins(other, "Bia"), h.joins(other, "Caio")
 	bia.mayAsk(h.address)
@@ -492,11 +472,7 @@ func TestPhoneUsersEditsAndDeletionsSurviveAResendToAnotherMember(t *testing.T) 
 func TestPhoneChangesTheOtherCopyOfAResentMessageToo(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
-	second := h.village.laptop(2)
-	second.up("--priority", "-1") // the vote stays with the first node, so the messages stay tentative
-	second.joins(h.host.command("invite"), "joined")
-	second.attach("Bruno")
-	other := second.phoneAddress("lobby").URL
+	second, other := h.admitsBruno("--priority", "-1") // the vote stays with the first node, so the messages stay tentative
 	bia, caio := h.joins(other, "Bia"), h.joins(other, "Caio")
 	for _, p := range []*webPage{bia, caio} {
 		p.mayAsk(h.address)
@@ -667,4 +643,13 @@ func TestThePageShowsJumpToMentionButtonUntilMentionIsSeen(t *testing.T) {
 	p.taps(button("Go to the message for you"))
 	p.do("seesInView", row("Bia, look"))
 	p.do("holds", `!document.querySelector(".at")`)
+}
+
+// admitsBruno starts a second member with the given flags, and returns its computer and its address for phones.
+func (h *hall) admitsBruno(flags ...string) (second *laptop, address string) {
+	second = h.village.laptop(2)
+	second.up(flags...)
+	second.joins(h.host.command("invite"), "joined")
+	second.attach("Bruno")
+	return second, second.phoneAddress("lobby").URL
 }

@@ -139,11 +139,7 @@ func TestPhonesKeepWorkingAndAreNotifiedOnceWhileChairsNodeIsOffline(t *testing.
 func TestJoinCodeUnknownToFallbackMemberIsNotReportedAsInvalid(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
-	second := h.village.laptop(2)
-	second.up()
-	second.joins(h.host.command("invite"), "joined")
-	second.attach("Bruno")
-	other := second.phoneAddress("lobby").URL
+	second, other := h.admitsBruno()
 	earlier := h.joins(h.address, "Eva")
 	earlier.mayAsk(other)
 	earlier.knowsServers("Bruno") // so Bruno knows of the first code only
