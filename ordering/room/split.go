@@ -52,7 +52,11 @@ func (l *ledger) followsRivalLeader(v ordering.Origin) bool {
 // replaced unnoticed. The other side's leader adopts this side's term from any Raft reply, and is then elected in the next one.
 func (l *ledger) isOvertakenBy(s *ordering.ReplicaStatus) bool {
 	isOnlyVoter := len(l.voters()) == 1
-	return l.status.Leading && s.LastTerm > l.status.Term && (isOnlyVoter || l.log.Diverged())
+	hasLaterTerm := s.LastTerm > l.status.Term
+	if !l.status.Leading || !hasLaterTerm {
+		return false
+	}
+	return isOnlyVoter || l.log.Diverged()
 }
 
 // hasLeaderWithoutTakeover reports whether this replica or a connected one leads, in a term that continues this log.

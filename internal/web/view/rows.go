@@ -56,7 +56,7 @@ type Row struct {
 	Mine bool   `json:"mine,omitempty"`
 	// `Draft.clientId`, for the user's own messages.
 	ClientID string `json:"clientId,omitempty"`
-	// For the message of another page, an id that all copies of a resent message share.
+	// Identifies a message that somebody else sent from a page. If that page resent it, all copies have the same value.
 	Stamp string `json:"stamp,omitempty"`
 	// Whether the row is the first or last of consecutive messages by one author.
 	First bool `json:"first,omitempty"`
@@ -284,7 +284,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *rowview.Row, limit int) *Row {
 	return row
 }
 
-// stampOf returns the value of Row.Stamp. Only pages resend messages through other members.
+// stampOf returns the value of Row.Stamp. It is "" for a message that no page has sent, because only pages resend messages.
 func stampOf(m *chat.Message) string {
 	const stampBytes = 6
 	if !strings.HasPrefix(m.ClientID, clientid.PagePrefix) {

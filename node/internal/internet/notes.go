@@ -15,10 +15,10 @@ import (
 // device therefore leaves its introduction as a note for the member's person. A member that finds the introduction credible
 // looks for the device in the channel of the two (docs/internet.md#protocol).
 
-// maxNoteRuns bounds the entries that are decoded from a note. Fewer than that fit.
+// maxNoteRuns limits how many runs of entries are decoded from a note. A valid note is too small to hold that many.
 const maxNoteRuns = 8
 
-// encodeNote returns a note with as many of the last runs of an introduction as fit, or "" if there are none.
+// encodeNote encodes an introduction, and drops its first runs until the rest fits into a note. It returns "" if no run fits.
 func encodeNote(introduction []ordering.Run) string {
 	for ; len(introduction) > 0; introduction = introduction[1:] {
 		var e ordering.Encoder

@@ -156,7 +156,8 @@ func (ev *verifier) entry(r *archive.Record) (found *ordering.Entry) {
 	return found
 }
 
-// hiddenTarget returns the stamp of the message that p answers or changes, if that message has no record. Otherwise it returns nil.
+// hiddenTarget returns the stamp of the message that p answers or changes, if the export has that message only as a signed
+// entry and not as a line. That is the case for the second copy of a resent message. Otherwise it returns nil.
 func (ev *verifier) hiddenTarget(p *ordering.Payload) *ordering.Stamp {
 	if p == nil || p.ReplyTo == nil {
 		return nil

@@ -152,7 +152,7 @@ export interface Row {
   mine?: boolean;
   /** `Draft.clientId`, for the user's own messages. */
   clientId?: string;
-  /** For the message of another page, an id that all copies of a resent message share. */
+  /** Identifies a message that somebody else sent from a page. If that page resent it, all copies have the same value. */
   stamp?: string;
   /** Whether the row is the first or last of consecutive messages by one author. */
   first?: boolean;
