@@ -28,7 +28,8 @@ type signedChain struct {
 	end     ordering.Ref      // the last entry
 	forked  bool              // there are several branches
 	entries []*ordering.Entry // entries after the origin's last checked line
-	hidden  []*ordering.Entry // the messages before that line that have no record, such as repeats (L7)
+	// hidden has the stamps of the messages that are signed but have no record so far, such as repeats (L7).
+	hidden map[ordering.EntryID]*ordering.Stamp
 }
 
 // checkLine is like check, but also verifies the line's digest.
@@ -113,10 +114,15 @@ func (ev *verifier) take(b []byte) bool {
 	tag := ordering.OriginTag(run.Origin())
 	c := ev.chains[tag]
 	if c == nil {
-		c = &signedChain{}
+		c = &signedChain{hidden: make(map[ordering.EntryID]*ordering.Stamp)}
 		ev.chains[tag] = c
 	}
 	c.entries = append(c.entries, run.Entries...)
+	for _, e := range run.Entries {
+		if e.Kind.Said() {
+			c.hidden[e.ID()] = e.Client
+		}
+	}
 	return entrytext.RoomOf(run.First()) == ev.room && c.follows(run)
 }
 
@@ -147,11 +153,7 @@ func (ev *verifier) entry(r *archive.Record) (found *ordering.Entry) {
 	if found == nil {
 		return nil
 	}
-	for _, e := range c.entries {
-		if e.Seq < seq && e.Kind.Said() {
-			c.hidden = append(c.hidden, e)
-		}
-	}
+	delete(c.hidden, found.ID())
 	c.entries = slices.DeleteFunc(c.entries, func(e *ordering.Entry) bool { return e.Seq <= seq })
 	return found
 }
@@ -166,12 +168,7 @@ func (ev *verifier) hiddenTarget(p *ordering.Payload) *ordering.Stamp {
 	if c == nil {
 		return nil
 	}
-	for _, list := range [][]*ordering.Entry{c.hidden, c.entries} {
-		if i := slices.IndexFunc(list, func(e *ordering.Entry) bool { return e.ID() == *p.ReplyTo }); i >= 0 {
-			return list[i].Client
-		}
-	}
-	return nil
+	return c.hidden[*p.ReplyTo]
 }
 
 // checkWords checks a record's type, sender, text and other visible fields against the signed entry.
