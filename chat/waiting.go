@@ -18,6 +18,9 @@ type Waiting struct {
 	// Former, with WaitReturn, lists former members whose votes are missing. Members may have taken over these votes. If
 	// they have not, their return makes nothing final.
 	Former []string
+	// Recorded, with WaitInviters, means that a member or a mailbox has stored this device's request to join. The request
+	// then outlives the invite.
+	Recorded bool
 }
 
 // WaitReason says what is wrong.

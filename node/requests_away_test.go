@@ -60,6 +60,9 @@ func TestJoinRequestOutlivesItsInviteAlongAChainOfMeetings(t *testing.T) {
 		carla.workAlone(func() {
 			time.Sleep(time.Minute)
 			carla.wantState(chat.Joining, chat.WaitInviters)
+			if !carla.state(lobby).Waiting.Recorded {
+				t.Error("after a restart, Carla is not told that a member has her request")
+			}
 		})
 		switchOn(ana, carla)
 		time.Sleep(10 * time.Minute)

@@ -714,6 +714,7 @@ func waiting(w chat.Waiting) *pb.Waiting {
 		Away:     w.Away,
 		Unlinked: w.Unlinked,
 		Restored: w.Restored,
+		Recorded: w.Recorded,
 		Removed:  w.Removed,
 		Former:   w.Former,
 	}
@@ -728,6 +729,7 @@ func chatWaiting(w *pb.Waiting) chat.Waiting {
 		Away:     w.GetAway(),
 		Unlinked: w.GetUnlinked(),
 		Restored: w.GetRestored(),
+		Recorded: w.GetRecorded(),
 		Removed:  w.GetRemoved(),
 		Former:   w.GetFormer(),
 	}

@@ -2302,7 +2302,9 @@ type Waiting struct {
 	Removed bool `protobuf:"varint,8,opt,name=removed,proto3" json:"removed,omitempty"`
 	// For reason `return`: former members whose votes are missing. `members` may have taken over these votes.
 	// If they have not, their return makes nothing final.
-	Former        []string `protobuf:"bytes,9,rep,name=former,proto3" json:"former,omitempty"`
+	Former []string `protobuf:"bytes,9,rep,name=former,proto3" json:"former,omitempty"`
+	// For reason `inviters`: a member or a mailbox has stored the request to join, which then outlives the invite.
+	Recorded      bool `protobuf:"varint,10,opt,name=recorded,proto3" json:"recorded,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2398,6 +2400,13 @@ func (x *Waiting) GetFormer() []string {
 		return x.Former
 	}
 	return nil
+}
+
+func (x *Waiting) GetRecorded() bool {
+	if x != nil {
+		return x.Recorded
+	}
+	return false
 }
 
 type Progress struct {
@@ -17354,7 +17363,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05phone\x18\b \x01(\bR\x05phone\x12\x14\n" +
 	"\x05moved\x18\t \x01(\bR\x05moved\x12\x16\n" +
 	"\x06lapsed\x18\n" +
-	" \x01(\bR\x06lapsed\"\xe7\x01\n" +
+	" \x01(\bR\x06lapsed\"\x83\x02\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +
@@ -17364,7 +17373,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\x12\x1a\n" +
 	"\brestored\x18\a \x01(\bR\brestored\x12\x18\n" +
 	"\aremoved\x18\b \x01(\bR\aremoved\x12\x16\n" +
-	"\x06former\x18\t \x03(\tR\x06former\"2\n" +
+	"\x06former\x18\t \x03(\tR\x06former\x12\x1a\n" +
+	"\brecorded\x18\n" +
+	" \x01(\bR\brecorded\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
 	"\x04want\x18\x02 \x01(\x04R\x04want\"\xe5\f\n" +

@@ -136,6 +136,10 @@ func joinPending(w chat.Waiting) string {
 			return "This room comes from your other computer, " + List(w.Members) + "." +
 				joiningContinues + "that computer, or a member that it has met since, can be reached."
 		}
+		if w.Recorded {
+			return "Your request was received, and may still need an administrator's approval. No member can be reached now." +
+				joiningContinues + "one can."
+		}
 		return "None of the members in the invite can be reached." + joiningContinues + "one can" + unlessExpired
 	case chat.WaitMember:
 		return "The computers that answer are not in the room any more." +

@@ -122,6 +122,8 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 		text = phrase.WaitRemovedBy
 	case awaitsLinkedDevice(r):
 		text = phrase.WaitLinked
+	case r.Waiting.Recorded:
+		text = phrase.WaitRecorded
 	case text == phrase.WaitApproval && r.Waiting.Away:
 		text = phrase.WaitNoAdmin
 	case text == phrase.WaitApproval && len(r.Waiting.Members) > 0:

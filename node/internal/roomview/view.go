@@ -374,6 +374,8 @@ func (v *View) WaitingWith(reason chat.WaitReason) chat.Waiting {
 		w.Members = []string{v.TitleOf(v.FirstOf(v.Remover))}
 	case reason == chat.WaitRemoved || reason == chat.WaitCreator:
 		w.Members = v.Admins()
+	case reason == chat.WaitInviters:
+		w.Recorded = v.RequestKept
 	}
 	return w
 }
