@@ -224,7 +224,7 @@ func (l *Log) superseded(root VoterCertificate) bool {
 }
 
 // learnRecovery records a recovery found in a peer's certificate chain, if it is valid and newer than any
-// known locally. A local leader then steps down.
+// known locally. A local leader then steps down, unless it is the only voter.
 func (l *Log) learnRecovery(proof []VoterCertificate) {
 	w := l.latestRecovery(proof)
 	if !l.supersedes(w, l.latestRecovery(l.conf.Warrants)) || !l.supersedes(w, l.recovery) || !w.valid(l.cfg.Room) {

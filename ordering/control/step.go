@@ -127,8 +127,10 @@ func (l *Log) raftStep(m *raftpb.Message) {
 // stepApp handles a MsgApp, sent either by the leader or by a peer's Feed.
 func (l *Log) stepApp(m *message, st raft.BasicStatus) ordering.Reason {
 	if m.fed {
-		if st.RaftState == raft.StateLeader {
-			return "" // a leader has all committed records
+		// A leader has all committed records, unless it has missed a recovery. The only voter keeps leading after it has
+		// learnt of one, because it always has a quorum.
+		if st.RaftState == raft.StateLeader && !l.Outdated() {
+			return ""
 		}
 		if m.GetCommit() < m.GetIndex()+uint64(len(m.GetEntries())) {
 			return ordering.Malformed // a feed has only committed records

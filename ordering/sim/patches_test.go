@@ -340,6 +340,13 @@ var patches = []struct {
 		wrong: "b.enter(pausing, s.Now.Add(delay))",
 		scene: "b04_stalled_election",
 	},
+	{
+		bug:   "P11: the only voter ignores the records of a recovery that it has missed",
+		file:  "control/step.go",
+		right: "st.RaftState == raft.StateLeader && !l.Outdated()",
+		wrong: "st.RaftState == raft.StateLeader",
+		scene: "p11_only_voter_misses_recovery",
+	},
 }
 
 func TestScenesDetectEachPatch(t *testing.T) {
