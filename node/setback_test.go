@@ -398,6 +398,42 @@ func TestLocallyHiddenMessageStaysHiddenWhenRepostedAfterRestore(t *testing.T) {
 	})
 }
 
+func TestRepliesAndChangesOfAPhoneUserFollowTheRepostedMessages(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n2", "n1") // the creator has the only vote, so it keeps its instance after a restore
+		restored, other := nodes[0], nodes[1]
+		code := restored.openPhones()
+		other.untilFinal(restored.visit(passOf(code, 1, "Kim")).say("before the backup").ID)
+		switchOff(nodes...)
+		backup := restored.copyDir()
+		switchOn(nodes...)
+		other.untilFinal(restored.say("after the backup").ID)
+		switchOff(nodes...)
+		restored.restore(backup)
+		restored.workAlone(func() {
+			kim := restored.visit(passOf(code, 1, ""))
+			send := func(d chat.Draft) string {
+				d.Room = lobby
+				return must(restored.Send(kim.ctx, d))(t).ID
+			}
+			question := send(chat.Draft{Text: "lunch at 1?", ClientID: "question"})
+			send(chat.Draft{Text: "or later", ClientID: "reply", ReplyTo: question})
+			send(chat.Draft{Kind: chat.KindEdited, Text: "lunch at 2?", ReplyTo: question})
+			send(chat.Draft{Kind: chat.KindDeleted, ReplyTo: send(chat.Draft{Text: "code 4711", ClientID: "secret"})})
+		})
+		switchOn(nodes...)
+		time.Sleep(10 * time.Minute)
+		question := other.onlyMessage("question")
+		if reply := other.onlyMessage("reply"); question.Text != "lunch at 2?" || reply.ReplyTo != question.ID {
+			t.Errorf("the question %s reads %q, and the reply quotes %s", question.ID, question.Text, reply.ReplyTo)
+		}
+		if slices.ContainsFunc(other.history(), func(m chat.Message) bool { return m.Text == "code 4711" }) {
+			t.Error("the deleted message is back")
+		}
+	})
+}
+
 func TestLeavingDuringARefetchReachesTheMembers(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()

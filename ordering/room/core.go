@@ -131,7 +131,7 @@ func (s *shared) addEvent(e Event) { s.ready.Events = append(s.ready.Events, e) 
 func (s *shared) markRolledBack() { s.startOver(Event{Kind: RolledBack}) }
 
 // markReplaced is like markRolledBack, for a replica whose order a recovery has replaced (P11).
-func (s *shared) markReplaced() { s.startOver(Event{Kind: RolledBack, ByRecovery: true}) }
+func (s *shared) markReplaced() { s.startOver(Event{Kind: RolledBack, ByRecovery: true, Intact: true}) }
 
 func (s *shared) startOver(cause Event) {
 	if !s.rolledBack {

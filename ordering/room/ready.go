@@ -76,7 +76,7 @@ const (
 	LeaderChanged EventKind = 1 // Term, Leader (zero: none)
 	EpochOpened   EventKind = 2 // Epoch, Mode, View, Reason
 	Diverged      EventKind = 3 // Index: where the final lists of two replicas differ
-	RolledBack    EventKind = 4 // ByRecovery: the local disk was rolled back, or a recovery has replaced its order
+	RolledBack    EventKind = 4 // ByRecovery, Intact: the local disk was rolled back, or a recovery has replaced its order
 	Forked        EventKind = 5 // Origin: it forked its chain or voted twice in a term
 )
 
@@ -92,6 +92,9 @@ type Event struct {
 	Reason string // why the epoch was opened
 	Origin ordering.Origin
 
-	// ByRecovery reports that a RolledBack event is due to a recovery elsewhere (P11). The disk has then lost nothing.
+	// ByRecovery reports that a RolledBack event is due to a recovery elsewhere (P11).
 	ByRecovery bool
+	// Intact reports that the disk of a RolledBack event has lost nothing. That is so after a recovery elsewhere, and for an heir
+	// that has inherited too early (P14).
+	Intact bool
 }

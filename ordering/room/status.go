@@ -194,7 +194,7 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 		p.farAhead = s.Clock > st.graph.Clock()+longHistory
 	}
 	if direct && st.finality != nil && st.finality.inheritedTooEarly(s) {
-		st.markRolledBack()
+		st.startOver(Event{Kind: RolledBack, Intact: true})
 		return nil
 	}
 	if s.Seen.Origin == st.cfg.Self {

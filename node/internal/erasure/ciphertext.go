@@ -204,16 +204,13 @@ func (t *roomTimers) declareExpired(ctx context.Context, messages []*message) er
 }
 
 // deletionOf returns the deletion of an expired message, or nil if this node cannot write as its author.
-func (t *roomTimers) deletionOf(ctx context.Context, m *storage.Row) (_ *replica.PendingEntry, err error) {
+func (t *roomTimers) deletionOf(ctx context.Context, m *storage.Row) (*replica.PendingEntry, error) {
 	// Every line states its author's name, so the name in the message would undo a later change of name.
 	author, known := t.view.AuthorAt(t.x.host.Device, m.ClientKey)
 	if !known {
 		return nil, nil
 	}
-	key, own := t.room.People.KeyOf(m.ClientKey)
-	if !own {
-		key, err = t.x.host.PhoneKey(ctx, t.room.ID, m.ClientKey)
-	}
+	key, err := t.room.AuthorKey(ctx, m.ClientKey)
 	if key == nil {
 		return nil, err
 	}

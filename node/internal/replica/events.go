@@ -50,7 +50,7 @@ func (r *Room) handleEvents(events []core.Event) {
 			continue
 		case core.RolledBack:
 			rolledBack = true
-			r.handleRollback(e.ByRecovery)
+			r.handleRollback(e)
 			continue
 		}
 		r.Log.Debug("order", "event", string(at.Type), "term", at.Term, "leader", at.Leader, "epoch", at.Epoch)

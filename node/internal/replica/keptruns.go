@@ -112,8 +112,8 @@ func (l *orphans) intactSetting(o ordering.Origin) string {
 	return host.SettingIntactChain + l.ID.String() + "/" + o.Tag()
 }
 
-// intactChains returns a vector that covers the whole chain of each instance of this device that started over because of a
-// recovery. held says how much of each chain the room has. A chain that does not continue the room's is left out, because its
+// intactChains returns a vector that covers the whole chain of each instance of this device that started over with an
+// intact disk. held says how much of each chain the room has. A chain that does not continue the room's is left out, because its
 // disk was rolled back too.
 func (l *orphans) intactChains(ctx context.Context, aside ordering.RoomID, held []ordering.Want) (ordering.Vector, error) {
 	intact := ordering.Vector{}

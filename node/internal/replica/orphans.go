@@ -37,6 +37,9 @@ type orphans struct {
 	expel     func(ctx context.Context, device ordering.DeviceKey, title string) error
 
 	busy bool // recovery is running
+	// decisions has the client ids of the decisions that were reposted. The room stores a decision without effect as a blank
+	// line, which no lookup by client id finds. Only the goroutine of salvage uses the map.
+	decisions map[string]bool
 }
 
 // salvage starts reposting the set-aside entries in the background, retrying with backoff. It does nothing
@@ -46,6 +49,7 @@ func (l *orphans) salvage() {
 		return
 	}
 	l.busy = true
+	l.decisions = make(map[string]bool)
 	l.Host.Go(func(ctx context.Context) {
 		for pause := salvageMinDelay; ; pause = backoff.Double(pause, salvageMaxDelay) {
 			done, err := l.repostAll(ctx)
@@ -158,7 +162,9 @@ func (l *orphans) Repost(ctx context.Context, aside ordering.RoomID, run orderin
 			continue
 		}
 		if len(says) > 0 {
-			l.attachOpening(says[len(says)-1], e)
+			if err := l.attachOpening(ctx, says[len(says)-1], e); err != nil {
+				return 0, err
+			}
 		}
 		written, err := l.write(ctx, says) // the target may be among them
 		if err != nil {
@@ -189,7 +195,9 @@ func (l *orphans) Repost(ctx context.Context, aside ordering.RoomID, run orderin
 func (l *orphans) copyOf(ctx context.Context, e *ordering.Entry) (s *PendingEntry, isNew bool, err error) {
 	if e.Client != nil {
 		row, found, err := l.Host.Store.Client(ctx, l.ID, e.Client.Key, e.Client.ID)
-		if err != nil || found && row.Final.Index > 0 {
+		isFinal := found && row.Final.Index > 0
+		hadNoEffect := !found && l.decisions[e.Client.ID]
+		if err != nil || isFinal || hadNoEffect {
 			return nil, false, err
 		}
 		isNew = !found || row.ClientHash != e.Client.Hash
@@ -240,6 +248,11 @@ func (l *orphans) write(ctx context.Context, says []*PendingEntry) (int, error) 
 			waits++
 		case chat.CodeOf(err) != chat.CodeConflict: // a conflict means that another message now has the client id
 			return 0, err
+		}
+	}
+	for _, s := range says {
+		if s.Kind == ordering.LineDecision && s.Client != nil {
+			l.decisions[s.Client.ID] = true
 		}
 	}
 	return waits, nil

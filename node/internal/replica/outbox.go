@@ -78,6 +78,18 @@ func (o *outbox) StampedEntry(key ed25519.PrivateKey, kind ordering.Kind, id str
 	return &PendingEntry{Draft: core.Draft{Kind: kind, Client: stamp, Plain: &p}, Payload: plain, author: key}
 }
 
+// AuthorKey returns the private key of a local person or of a phone user who has signed in here, or nil.
+func (r *Room) AuthorKey(ctx context.Context, person ordering.PersonKey) (ed25519.PrivateKey, error) {
+	return r.outbox.authorKey(ctx, person)
+}
+
+func (o *outbox) authorKey(ctx context.Context, person ordering.PersonKey) (ed25519.PrivateKey, error) {
+	if key, isLocal := o.People.KeyOf(person); isLocal {
+		return key, nil
+	}
+	return o.Host.PhoneKey(ctx, o.ID, person)
+}
+
 // Enqueue queues entries for the next flush.
 func (o *outbox) Enqueue(says ...*PendingEntry) {
 	for _, s := range says {

@@ -55,11 +55,13 @@ func (l *orphans) retargeted(
 	unchanged *PendingEntry,
 	target *storage.Row,
 ) (*PendingEntry, error) {
-	key, p, ok := l.openOwn(e)
+	key, p, err := l.openOwn(ctx, e)
 	switch {
-	case !e.Kind.Said() && (!ok || target == nil):
+	case err != nil:
+		return nil, err
+	case !e.Kind.Said() && (key == nil || target == nil):
 		return nil, nil
-	case !ok:
+	case key == nil:
 		return unchanged, nil
 	case target == nil:
 		return l.signAgain(key, e, p, nil), nil
@@ -98,24 +100,29 @@ func (l *orphans) moveDismissals(ctx context.Context, reposted []*ordering.Entry
 }
 
 // attachOpening makes e follow message in the same commit, if e is the move that makes a card of it.
-func (l *orphans) attachOpening(message *PendingEntry, e *ordering.Entry) {
+func (l *orphans) attachOpening(ctx context.Context, message *PendingEntry, e *ordering.Entry) error {
 	if message.Client == nil || e.Client.ID != clientid.OfOpening(message.Client.ID) {
-		return
+		return nil
 	}
-	if key, p, ok := l.openOwn(e); ok {
+	key, p, err := l.openOwn(ctx, e)
+	if key != nil {
 		message.Then = func(id ordering.EntryID) *PendingEntry {
 			move := l.signAgain(key, e, p, &id)
 			move.Reply = func(ordering.Ref, bool, error) {} // the message reports the outcome of both entries
 			return move
 		}
 	}
+	return err
 }
 
-// openOwn returns the key of e's author and the payload, if this node has both.
-func (l *orphans) openOwn(e *ordering.Entry) (ed25519.PrivateKey, *ordering.Payload, bool) {
-	key, ok := l.outbox.People.KeyOf(e.Client.Key)
-	p, err := l.keys.Ring.Read(e)
-	return key, p, ok && err == nil
+// openOwn returns the key of e's author and the payload. The key is nil unless this node has both.
+func (l *orphans) openOwn(ctx context.Context, e *ordering.Entry) (ed25519.PrivateKey, *ordering.Payload, error) {
+	key, err := l.outbox.authorKey(ctx, e.Client.Key)
+	p, unreadable := l.keys.Ring.Read(e)
+	if unreadable != nil {
+		key = nil
+	}
+	return key, p, err
 }
 
 // signAgain returns a copy of e with the payload p, which it makes refer to target.

@@ -13,6 +13,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/invite"
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 	"tertulia/storage"
 )
 
@@ -23,9 +24,9 @@ import (
 // copy is kept until that is done (storage.SetAside).
 
 // handleRollback handles a detected rollback. In one commit, it sets the room's data aside, resets the room to be
-// fetched again and, if needed, stores a new instance id, to which the other rooms switch too. byRecovery means that the disk
-// has lost nothing, so that the replica's entries can return as they are.
-func (r *Room) handleRollback(byRecovery bool) {
+// fetched again and, if needed, stores a new instance id, to which the other rooms switch too. If the disk has lost nothing,
+// the replica's entries can return as they are.
+func (r *Room) handleRollback(cause core.Event) {
 	leaving := r.leftOnCopy()
 	if s := r.meta.State; s != string(chat.Joined) && s != string(chat.Joining) && !leaving {
 		return // this device no longer writes to the room
@@ -43,8 +44,10 @@ func (r *Room) handleRollback(byRecovery bool) {
 	}
 	put[host.SettingKept+r.ID.String()] = nil
 	put[host.SettingAttestations+r.ID.String()] = nil // they may be of the order that is being given up
-	if byRecovery {
+	if cause.Intact {
 		put[r.orphans.intactSetting(r.self)] = []byte{1}
+	}
+	if cause.ByRecovery {
 		put[host.SettingReordered+r.ID.String()] = strconv.AppendInt(nil, r.Host.Now().UnixMilli(), 10)
 	}
 	m := r.meta
