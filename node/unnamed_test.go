@@ -50,6 +50,46 @@ func asksThrough(t *testing.T, name string, member *rig, link string) *rig {
 	return guest
 }
 
+func TestGuestJoinsThroughTheLastMemberAfterTheInviterHasLeft(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := party(t, "Ana")[0]
+		link := ana.invite(chat.InviteOptions{})
+		bob := start(t, loopback(t, "Bob"))
+		bob.join(link)
+		ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		ana.stop()
+		asksThrough(t, "Cid", bob, link).untilState(lobby, chat.Joined)
+	})
+}
+
+func TestUnnamedMemberTellsAnAbsentApplicantOfItsRemoval(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := party(t, "Ana")[0]
+		rule(chat.RuleAsk, true, ana)
+		link := ana.invite(chat.InviteOptions{})
+		bob, _ := knocks(t, "Bob", link)
+		ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, ana.state(lobby).Newcomers[0].Name))
+		bob.untilState(lobby, chat.Joined)
+		time.Sleep(meetingTime)
+		ana.stop()
+		cid := asksThrough(t, "Cid", bob, link)
+		cid.stop()
+		switchOn(ana)
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, ana.state(lobby).Newcomers[0].Name))
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, cid.PeerID()))
+		time.Sleep(meetingTime)
+		ana.stop()
+		switchOn(cid)
+		cid.host.Net.Meet(bob.Addrs())
+		time.Sleep(time.Minute)
+		cid.wantState(chat.Failed, chat.WaitRemoved)
+	})
+}
+
 func TestUnnamedMemberTakesARequestAndItsWithdrawalAtOnce(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -23,10 +23,18 @@ func (j *joining) keptSetting() string { return host.SettingRequestKept + j.ID.S
 func (j *joining) loadKept(ctx context.Context) error {
 	stored, err := j.Host.Store.Get(ctx, j.keptSetting())
 	j.state.requestKept = stored != nil
+	var members []ordering.DeviceKey
+	for key := range slices.Chunk(stored, len(ordering.DeviceKey{})) {
+		if len(key) == len(ordering.DeviceKey{}) {
+			members = append(members, ordering.DeviceKey(key))
+		}
+	}
+	j.found.Store(&members)
 	return err
 }
 
-// setKept persists whether a member or a mailbox has stored this device's join request.
+// setKept persists whether a member or a mailbox has stored this device's join request. The setting has the keys of the unnamed
+// members that were found so far, and one more byte, so that it is never empty.
 func (j *joining) setKept(kept bool) {
 	if j.state.requestKept == kept {
 		return
@@ -35,7 +43,10 @@ func (j *joining) setKept(kept bool) {
 	j.Host.Notify(chat.Changes{Node: true}) // the search through the internet depends on the flag
 	var value []byte
 	if kept {
-		value = []byte{1}
+		for _, d := range *j.found.Load() {
+			value = append(value, d[:]...)
+		}
+		value = append(value, 1)
 	}
 	if err := j.Host.Store.Put(context.WithoutCancel(j.state.ctx), j.keptSetting(), value); err != nil {
 		j.Log.Warn("could not store whether the members have the request to join", "err", err)

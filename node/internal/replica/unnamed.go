@@ -66,7 +66,16 @@ func (j *joining) askAnyMember(
 	if v := j.View(); v.Private() || v.SeeksNewAdmission() { // not every member can admit this device
 		return j.askOnce(ctx, l, false)
 	}
-	return j.askOnce(ctx, l, false, unnamed.search(ctx, l)...)
+	// A member stops answering the call once this device has been admitted and removed, so it is remembered.
+	found := slices.Clone(*j.found.Load())
+	for _, d := range unnamed.search(ctx, l) {
+		if !slices.Contains(found, d) {
+			found = append(found, d)
+		}
+	}
+	j.found.Store(&found)
+	connected := slices.DeleteFunc(slices.Clone(found), j.Host.Connections.Silent)
+	return j.askOnce(ctx, l, false, connected...)
 }
 
 // unnamedMembers finds the members that a link does not name. One goroutine owns it.
