@@ -62,6 +62,7 @@ func TestValuesSurviveTheAPIRoundTrip(t *testing.T) {
 	last.Pinned, last.PinnedBy, last.Forwarded, last.Hidden = true, ana, "Eve", true
 	last.Disappears, last.Replies, last.LinkPreview = at, 2, &chat.LinkPreview{URL: "https://example.org", Title: "Example", Description: "For examples", Picture: []byte{1}}
 	last.LeftBehind, last.EditOnlyMailed = true, true
+	last.LackEdit = []string{"ab"}
 	last.Blocked, last.Implied, last.Change.OwnDevice, last.Change.Phone, last.Change.Moved = true, true, true, true, true
 	last.Change.Lapsed = true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull, Arriving: true, Unfetched: true, Width: 3, Height: 4, Blur: "00TI:j", Duration: time.Second, Waveform: "ab"}

@@ -1,6 +1,9 @@
 package chat
 
-import "context"
+import (
+	"context"
+	"slices"
+)
 
 // LastingExporter exports a room without its disappearing messages. A [Node] may implement it.
 type LastingExporter interface {
@@ -19,13 +22,13 @@ func (m *Message) WillDisappear() bool {
 // was written has it yet.
 func (m *Message) AwaitsReader() bool { return m.Timer > 0 && m.Disappears.IsZero() && !m.Hidden }
 
-// WasReadBy reports whether a read receipt covers the message. For a disappearing message, a newcomer's receipt does
+// WasReadBy reports whether a read receipt covers the message's current text. For a disappearing message, a newcomer's receipt does
 // not count, because the newcomer may never have been shown the message. While the message awaits its reader, a receipt
 // from another computer can only be a newcomer's.
 func (m *Message) WasReadBy(r *Reader) bool {
 	covers := r.HasRead(m.ID, m.Index) && r.ID != m.SenderID
 	isNewcomer := m.Timer > 0 && r.Joined > m.Lamport
-	if !covers || isNewcomer {
+	if !covers || isNewcomer || slices.Contains(m.LackEdit, r.ID) {
 		return false
 	}
 	return r.Phone || !m.AwaitsReader()

@@ -150,6 +150,9 @@ type Message struct {
 	EditUndelivered bool
 	// EditOnlyMailed reports that a mailbox has the newest edit or the deletion, and no other member is known to have it.
 	EditOnlyMailed bool
+	// LackEdit has the ids of the members who are not known to have the newest edit, once another member has it. Their read
+	// receipts are for an older text.
+	LackEdit []string
 	// Mailed reports that a mailbox is known to have the message. It is set for the same messages as
 	// Received.
 	Mailed bool

@@ -350,7 +350,7 @@ func TestReadMarkCountsAlthoughTheReadersFinalListIsAhead(t *testing.T) {
 	})
 }
 
-func TestInfoDoesNotCountAMemberWhoHasOnlyTheTextBeforeAnEdit(t *testing.T) {
+func TestMemberWhoHasOnlyTheTextBeforeAnEditIsNoReader(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := allOff(t, "Ana", "Bob", "Cid")
@@ -367,6 +367,19 @@ func TestInfoDoesNotCountAMemberWhoHasOnlyTheTextBeforeAnEdit(t *testing.T) {
 		info := must(ana.Info(t.Context(), lobby, id))(t)
 		if len(info.Readers) > 0 || !slices.Equal(info.Missing, []string{"Bob"}) {
 			t.Errorf("read by %v, and missing at %v", chat.NamesOf(info.Readers), info.Missing)
+		}
+		isRead := func() bool {
+			room := ana.state(lobby)
+			return slices.ContainsFunc(room.Readers, func(r chat.Reader) bool { return room.Last.WasReadBy(&r) })
+		}
+		if isRead() {
+			t.Error("the new text has the mark of a message that was read")
+		}
+		cid.stop()
+		switchOn(bob)
+		time.Sleep(meetingTime)
+		if !isRead() {
+			t.Error("the mark does not return once the reader has the edit")
 		}
 	})
 }

@@ -122,7 +122,7 @@ func (n *Node) infoIn(ctx context.Context, r *replica.Room, id string) (chat.Inf
 }
 
 // addHolders fills in who has the message in row. Once an edit of the user's message has reached somebody, only those who
-// have the edit count as holders and readers. Of a deleted message, only those who have the deletion count as holders.
+// have the edit count as holders. Of a deleted message, only those who have the deletion count as holders.
 func (n *Node) addHolders(ctx context.Context, r *replica.Room, row *storage.Row, info *chat.Info) error {
 	v := r.View()
 	if deletion := n.history.Deletion(ctx, r, row); deletion != nil && info.Message.Deleted() {
@@ -166,8 +166,6 @@ func (n *Node) addHolders(ctx context.Context, r *replica.Room, row *storage.Row
 		holds[d] = holds[d] && holdsEdit[d]
 	}
 	info.Holders, info.Missing = holdersByPerson(v, row.ID.Origin.Device, holds)
-	hasOldText := func(p chat.Person) bool { return slices.Contains(info.Missing, p.Called()) }
-	info.Readers = slices.DeleteFunc(info.Readers, hasOldText)
 	return nil
 }
 

@@ -51,6 +51,7 @@ func Message(m chat.Message) *pb.Message {
 		EditedUnixMs:    UnixMS(m.EditedAt),
 		EditUndelivered: m.EditUndelivered,
 		EditOnlyMailed:  m.EditOnlyMailed,
+		LackEdit:        m.LackEdit,
 		Pinned:          m.Pinned,
 		Hidden:          m.Hidden,
 		Reactions: each(m.Reactions, func(r chat.Reaction) *pb.Reaction {
@@ -166,6 +167,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		EditedAt:        ChatTime(m.GetEditedUnixMs()),
 		EditUndelivered: m.GetEditUndelivered(),
 		EditOnlyMailed:  m.GetEditOnlyMailed(),
+		LackEdit:        m.GetLackEdit(),
 		Pinned:          m.GetPinned(),
 		PinnedBy:        chatPerson(m.GetPinnedBy()),
 		Forwarded:       m.GetForwardedFrom(),

@@ -253,6 +253,9 @@ type Message struct {
 	LeftBehind bool `protobuf:"varint,53,opt,name=left_behind,json=leftBehind,proto3" json:"left_behind,omitempty"`
 	// A mailbox has the newest edit or the deletion, and no other member is known to have it.
 	EditOnlyMailed bool `protobuf:"varint,54,opt,name=edit_only_mailed,json=editOnlyMailed,proto3" json:"edit_only_mailed,omitempty"`
+	// The ids of the members who are not known to have the newest edit, once another member has it.
+	// Their read receipts are for an older text.
+	LackEdit []string `protobuf:"bytes,55,rep,name=lack_edit,json=lackEdit,proto3" json:"lack_edit,omitempty"`
 	// A redundant system message that is not displayed, such as a person joining their own direct
 	// conversation.
 	Implied bool `protobuf:"varint,37,opt,name=implied,proto3" json:"implied,omitempty"`
@@ -592,6 +595,13 @@ func (x *Message) GetEditOnlyMailed() bool {
 		return x.EditOnlyMailed
 	}
 	return false
+}
+
+func (x *Message) GetLackEdit() []string {
+	if x != nil {
+		return x.LackEdit
+	}
+	return nil
 }
 
 func (x *Message) GetImplied() bool {
@@ -17191,7 +17201,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xc2\f\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\xdf\f\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -17240,7 +17250,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\ablocked\x18$ \x01(\bR\ablocked\x12\x1f\n" +
 	"\vleft_behind\x185 \x01(\bR\n" +
 	"leftBehind\x12(\n" +
-	"\x10edit_only_mailed\x186 \x01(\bR\x0eeditOnlyMailed\x12\x18\n" +
+	"\x10edit_only_mailed\x186 \x01(\bR\x0eeditOnlyMailed\x12\x1b\n" +
+	"\tlack_edit\x187 \x03(\tR\blackEdit\x12\x18\n" +
 	"\aimplied\x18% \x01(\bR\aimplied\x120\n" +
 	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\x12\x14\n" +
 	"\x05album\x18' \x01(\tR\x05album\x12\x12\n" +
