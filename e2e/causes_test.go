@@ -20,6 +20,9 @@ func TestAComputerWithoutANetworkSaysSo(t *testing.T) {
 	meet([]*member{a.member, b.member}, nil)
 	a.removeAdapter()
 	a.warns("This computer is not connected to a network.", true)
+	if rooms := a.command("rooms", "--json"); !strings.Contains(rooms, `"online":1`) {
+		t.Errorf("a computer without a network shows another member as online:\n%s", rooms)
+	}
 	b.warns("other members are offline", true)
 	if status := b.command("status"); strings.Contains(status, "not connected to a network") || strings.Contains(status, "firewall") {
 		t.Errorf("the member that stayed names a cause:\n%s", status)

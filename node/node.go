@@ -363,7 +363,7 @@ func (n *Node) load(ctx context.Context) error {
 		Log:            n.cfg.Log.With("pkg", "p2p"),
 		Handler:        handler{n},
 		Mail:           n.serveCall,
-		CausesChanged:  func() { n.host.Notify(chat.Changes{Node: true}) },
+		CausesChanged:  n.causesChanged,
 		InternetSeeds:  n.cfg.InternetSeeds,
 		Sockets:        n.cfg.sockets,
 		Clock:          n.cfg.clock,

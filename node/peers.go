@@ -225,6 +225,15 @@ func (n handler) PeerSuspected(d ordering.DeviceKey, suspected bool) {
 		n.rooms.ReconcileAll() // a requested conversation shows the peer's presence before it shares the room
 	}
 	n.emitPeerEvent(d, n.rooms.NameOf(d), state)
+	n.causesChanged()
+}
+
+// causesChanged tells the front ends that the warnings about the network may have changed. A computer without a network
+// shows a silent peer as away at once, because the grace period would contradict the warning.
+func (n *Node) causesChanged() {
+	if n.host.Net.Offline() && n.host.Connections.EndGraces() {
+		n.rooms.ReconcileAll()
+	}
 	n.host.Notify(chat.Changes{Node: true})
 }
 

@@ -130,6 +130,21 @@ func (c *Connections) StartGrace(d ordering.DeviceKey, ended func()) {
 	})
 }
 
+// EndGraces cancels the grace period of every peer. It reports whether any peer had one.
+func (c *Connections) EndGraces() (ended bool) {
+	c.Mu.Lock()
+	defer c.Mu.Unlock()
+	for d, p := range c.Peers {
+		if p.Grace != nil {
+			p.EndGrace()
+			c.Peers[d] = p
+			c.Version.Add(1)
+			ended = true
+		}
+	}
+	return ended
+}
+
 // Add records a newly connected peer.
 func (c *Connections) Add(d ordering.DeviceKey, name string) {
 	c.Mu.Lock()

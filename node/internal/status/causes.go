@@ -54,8 +54,7 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 	return slices.Concat(all, stalls, deliveries, lapsedApprovals(views))
 }
 
-// anyMemberAnswers reports whether a member is connected and not suspected. Unlike [Reporter.Online], it allows for no
-// brief silence, so that a lost network is named before the other members are shown as away.
+// anyMemberAnswers reports whether a member is connected and not suspected.
 func anyMemberAnswers(peers []p2p.Peer) bool {
 	return slices.ContainsFunc(peers, func(p p2p.Peer) bool { return p.Member && p.State == p2p.Connected })
 }
