@@ -138,7 +138,7 @@ func trustWarning(w chat.Warning) (message, hint string) {
 		return message, hint
 	case chat.WarnStray:
 		message = fmt.Sprintf(
-			"%s was let in by a computer that lacked the latest news: the invite was used up or revoked, an approval was "+
+			"A computer that lacked the latest news has let in %s: the invite was used up or revoked, an approval was "+
 				"needed or was refused elsewhere, or that computer had been removed. "+
 				"This may be a stranger, or a removed person using another computer.", people)
 		hint = "Find out who this person is. " +

@@ -374,7 +374,7 @@ const (
 	WaitNobody     = "Nobody else is online. Keep Tertulia open, and your messages are delivered as soon as somebody is."
 	WaitOther      = "{{.Name}} is not online. Keep Tertulia open, and your messages are delivered as soon as {{.Name}} is back."
 	WaitStranger   = "You no longer share a conversation with {{.Name}}, so your last message may never arrive."
-	WaitConsent    = "Not delivered yet. Keep Tertulia open: {{.Name}} gets your request and your messages once you are connected, unless they refused you in the past week. If a request from another computer of yours has arrived first, they must accept that one."
+	WaitConsent    = "Not delivered yet. Keep Tertulia open: {{.Name}} gets your request and your messages once you are connected, unless they refused you in the past week, or have left every conversation that you shared. If a request from another computer of yours has arrived first, they must accept that one."
 	WaitDiffers    = "Something is wrong: this conversation is not the same for everybody. The command “tertulia verify” shows the difference."
 	WouldJoin      = "{{.Name}} would like to join."
 	WouldJoinBy    = "{{.Name}} would like to join, invited by {{.By}}."
@@ -760,7 +760,7 @@ const (
 	Uninvited       = "New messages no longer reach {{.Names}}: they joined through a member who had already been removed. Send them a new invite, or have an admin remove them."
 	Reinstated      = "The removal of {{.Names}} no longer counts, so they get all messages again. The computer that made the removal lost its rights in the meantime, or another admin disagreed. You can repeat the removal under Conversation info."
 	LateRefusal     = "You refused the request of {{.Names}}, but had already accepted it on another computer. The conversation goes on until you leave it."
-	StrayJoined     = "{{.Names}} was let in by a computer that had missed an admin’s decision, such as a refusal or a revoked invite, and can read everything. Under Conversation info, an admin can remove this member. If you know who it is, compare codes."
+	StrayJoined     = "A computer that had missed an admin’s decision, such as a refusal or a revoked invite, has let in {{.Names}}, who can read everything. Under Conversation info, an admin can remove them. If you know them, compare codes."
 )
 
 // Texts about phone users and the addresses through which they join.

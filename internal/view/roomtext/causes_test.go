@@ -98,7 +98,7 @@ func TestEveryMembersBannerNamesAStray(t *testing.T) {
 	v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnStray, RoomID: "a", Members: []string{"Eve"}}}}
 	for _, isAdmin := range []bool{true, false} {
 		room := chat.Room{ID: "a", State: chat.Joined, Members: 3, Admin: isAdmin}
-		if banner, _ := RoomTexts(locale.English, &v, &room); !strings.HasPrefix(banner, "Eve was let in") {
+		if banner, _ := RoomTexts(locale.English, &v, &room); !strings.Contains(banner, "has let in Eve") {
 			t.Errorf("with Admin %t, the banner is %q", isAdmin, banner)
 		}
 	}
