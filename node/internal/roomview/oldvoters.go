@@ -150,6 +150,9 @@ func (v *View) waitingForLost() chat.Waiting {
 // them must return; 0 means all. The status waits for former members only if the other voters cannot form a quorum, and no
 // absent member may have taken over their votes.
 func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting {
+	if members, needed := v.absentMemberVoters(); needed > 0 {
+		away, enough = members, needed
+	}
 	var remaining, former []ordering.Origin
 	for _, voter := range away {
 		if v.Former(voter.Device) {
@@ -165,6 +168,21 @@ func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting
 		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(silent), Former: v.TitlesOfAwaited(former)}
 	}
 	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(former), Removed: true}
+}
+
+// absentMemberVoters returns the absent voters that are still members, and how many of them give the room a quorum without any
+// former member. needed is 0 if they are too few, or if the room does not wait for former members. A connected former member does
+// not count as present, because it may be unable to help (B13).
+func (v *View) absentMemberVoters() (members []ordering.Origin, needed int) {
+	if !v.NeedsFormerVoters() || len(v.PossibleVoters()) > 0 {
+		return nil, 0
+	}
+	away, needed := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Online), v.Former))
+	members = slices.DeleteFunc(away, func(voter ordering.Origin) bool { return v.Former(voter.Device) })
+	if len(members) < needed {
+		return nil, 0
+	}
+	return members, needed
 }
 
 // possibleSuccessors returns the members that have given no sign of life since a voter left or was removed. That voter may

@@ -44,6 +44,28 @@ func TestWaitingReasonNamesDeviceWhenPersonHasSeveral(t *testing.T) {
 	}
 }
 
+func TestRoomWaitsForAnAbsentMemberAndNotForFormerVotersIfThatSuffices(t *testing.T) {
+	ana, bo, cy, left, removed := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}, ordering.DeviceKey{4}, ordering.DeviceKey{5}
+	v := &View{
+		Self:   true,
+		Origin: ordering.Origin{Device: ana},
+		Online: []ordering.DeviceKey{bo, left},
+		Member: map[ordering.DeviceKey]bool{ana: true, bo: true, cy: true},
+		Titles: map[ordering.DeviceKey]string{ana: "Ana", bo: "Bo", cy: "Cy", left: "Di", removed: "Ed"},
+	}
+	for _, d := range []ordering.DeviceKey{ana, bo, cy, left, removed} {
+		v.Members = append(v.Members, dag.Member{Device: d, Former: !v.Member[d]})
+		v.Order.Voters = append(v.Order.Voters, ordering.Origin{Device: d})
+	}
+	v.Meta.State = string(chat.Joined)
+	v.Order.Tentative = 1
+	v.Order.Lost = v.Order.Voters[2:]
+
+	if got := v.Waiting(); got.Removed || len(got.Former) > 0 || !slices.Equal(got.Members, []string{"Cy"}) {
+		t.Errorf("the room waits for %+v, want only Cy", got)
+	}
+}
+
 func TestRemovalNamesThePersonAndNotTheirSecondDevice(t *testing.T) {
 	laptop, desk := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	v := &View{
