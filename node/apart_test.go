@@ -306,6 +306,28 @@ func TestLeaverHandsOverAFileThatItCarriesForAMember(t *testing.T) {
 	})
 }
 
+func TestLeaverHandsOverAFileThatItsSenderHasCleared(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		room := bob.inner().ID.String()
+		switchOn(ana, bob)
+		id := ana.sends("note.txt", []byte("a small file"), "").ID
+		time.Sleep(meetingTime)
+		if cleared := must(ana.ClearFiles(t.Context(), chat.Clearing{Room: lobby}))(t); cleared.Files != 1 {
+			t.Fatalf("Ana has cleared %+v", cleared)
+		}
+		switchOff(ana, bob)
+		bob.workAlone(func() { bob.leaveAndDelete(lobby) })
+		meetBriefly(ana, bob)
+		bob.workAlone(func() { bob.wantRoomOnDisk(room, true) })
+		meetBriefly(bob, cid)
+		cid.workAlone(func() { cid.wantFile(id, chat.FileHere) })
+		bob.workAlone(func() { bob.wantRoomOnDisk(room, false) })
+	})
+}
+
 func TestMemberWhoReturnsAfterDeletionCarriesItsOwnFileAndSeesItDelivered(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

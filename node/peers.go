@@ -390,6 +390,8 @@ func (n *Node) serveCall(ctx context.Context, d ordering.DeviceKey, req wire.Mai
 		return n.devices.ServeDrafts(ctx, d, req)
 	case filecache.ArrivedCall:
 		return n.cache.ServeArrived(d, req)
+	case filecache.ReliedOnCall:
+		return n.cache.ServeReliedOn(ctx, d, req)
 	}
 	return n.mailbox.Serve(ctx, d, req)
 }

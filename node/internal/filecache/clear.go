@@ -11,6 +11,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	"tertulia/p2p/wire"
 	"tertulia/storage/files"
 )
 
@@ -215,7 +216,8 @@ func (s *sweep) findSent(ctx context.Context) error {
 	return nil
 }
 
-// isKeptBy asks a member whether it has all of a file, and does not merely carry it.
+// isKeptBy asks a member whether it has all of a file, and does not merely carry it. If so, it tells the member that this
+// node relies on that copy.
 func (s *sweep) isKeptBy(ctx context.Context, r *replica.Room, d ordering.DeviceKey, id files.ID) bool {
 	if slices.Contains(s.silent, d) {
 		return false
@@ -224,7 +226,33 @@ func (s *sweep) isKeptBy(ctx context.Context, r *replica.Room, d ordering.Device
 	if err != nil {
 		s.silent = append(s.silent, d)
 	}
-	return held == keptCopy
+	if held != keptCopy {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, copyWait)
+	defer cancel()
+	if _, err := s.host.Net.Mail(ctx, d, wire.MailRequest{Call: ReliedOnCall, Room: r.ID, Data: id[:]}); err != nil {
+		r.Log.Debug("could not tell a member that its copy is relied on", "err", err) // versions up to 0.4.0 refuse the call
+	}
+	return true
+}
+
+// ReliedOnCall is the name of the request by which a node that clears a file tells the member that keeps it. That member
+// hands the file over if it leaves.
+const ReliedOnCall = "file-relied-on"
+
+// ServeReliedOn answers a ReliedOnCall.
+func (c *Cache) ServeReliedOn(ctx context.Context, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
+	r := c.rooms.Room(req.Room)
+	if r == nil || len(req.Data) != len(files.ID{}) {
+		return wire.MailReply{}
+	}
+	if id := files.ID(req.Data); r.View().Member[d] && c.keeps(id) {
+		if _, err := c.Deliveries.holders.add(ctx, id, reliedOn); err != nil {
+			r.Log.Warn("could not store that a member relies on a file", "err", err)
+		}
+	}
+	return wire.MailReply{}
 }
 
 // keeps reports whether this node has the complete file and is not evicting it.

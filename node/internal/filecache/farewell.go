@@ -44,9 +44,9 @@ func (c *Cache) ServeArrived(d ordering.DeviceKey, req wire.MailRequest) wire.Ma
 	return wire.MailReply{Data: req.Data}
 }
 
-// Owes reports whether this device has a recent file that another person could still get, and that no member has besides
-// its sender. Only the files count that this device has sent or carries, or whose sender has left the room. It reports true
-// until [Cache.Resume] has listed the files.
+// Owes reports whether this device has a recent file that another person could still get, and that no member is known to
+// have. The sender's copy of a carried file does not count. Only the files count that this device has sent or must hand over.
+// Owes reports true until [Cache.Resume] has listed the files.
 func (ds *Deliveries) Owes(r *replica.Room) bool {
 	if !ds.resumed.Load() {
 		return true
@@ -60,10 +60,13 @@ func (ds *Deliveries) Owes(r *replica.Room) bool {
 	ds.trackOrphans(ctx, r)
 	return slices.ContainsFunc(ds.sentIn(r.ID), func(f sentFile) bool {
 		sender := f.entry.Origin.Device
-		if sender != ds.host.Device && !ds.mustHandOver(v, f) || ds.host.Since(f.written) >= DeliveryPeriod {
+		if sender != ds.host.Device && !ds.mustHandOver(ctx, v, f) || ds.host.Since(f.written) >= DeliveryPeriod {
 			return false
 		}
-		isRecipient := func(d ordering.DeviceKey) bool { return v.Member[d] && isOfOtherPerson(d) && d != sender }
+		isRecipient := func(d ordering.DeviceKey) bool {
+			isCarriedFrom := d == sender && ds.store.Carried(f.id)
+			return v.Member[d] && isOfOtherPerson(d) && !isCarriedFrom
+		}
 		to := ds.deliveryOf(ctx, v, f)
 		isDelivered := to.Mailed || slices.ContainsFunc(to.Holders, isRecipient)
 		return !isDelivered && slices.ContainsFunc(members, isRecipient) && ds.isOnOffer(ctx, r.ID, f)
@@ -71,10 +74,12 @@ func (ds *Deliveries) Owes(r *replica.Room) bool {
 }
 
 // mustHandOver reports whether this device passes on another device's file before it stops taking part. If the sender
-// has left, this device may have the last copy. If this device carries the file, the other members may never meet its sender.
-func (ds *Deliveries) mustHandOver(v *roomview.View, f sentFile) bool {
+// has left, or a member has cleared the file, this device may have the last copy. If this device carries the file, the other
+// members may never meet its sender.
+func (ds *Deliveries) mustHandOver(ctx context.Context, v *roomview.View, f sentFile) bool {
 	sender := f.entry.Origin.Device
-	return v.HasLeft(sender) || v.Member[sender] && ds.store.Carried(f.id)
+	isNeeded := ds.store.Carried(f.id) || slices.Contains(ds.holders.of(ctx, f.id), reliedOn)
+	return v.HasLeft(sender) || v.Member[sender] && isNeeded
 }
 
 // trackOrphans tracks the recent files of other devices that this device has, and must hand over.
@@ -87,7 +92,7 @@ func (ds *Deliveries) trackOrphans(ctx context.Context, r *replica.Room) {
 		}
 		f := sentFile{entry: row.ID, id: files.ID(row.Line.File.ID), written: entrytext.WrittenAt(row.WallMS)}
 		isTracked := slices.ContainsFunc(ds.sentIn(r.ID), func(o sentFile) bool { return o.entry == f.entry })
-		if ds.mustHandOver(r.View(), f) && !isTracked && ds.store.Has(f.id) {
+		if ds.mustHandOver(ctx, r.View(), f) && !isTracked && ds.store.Has(f.id) {
 			orphans = append(orphans, f)
 		}
 	}

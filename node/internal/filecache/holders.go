@@ -16,6 +16,9 @@ import (
 // devices: a phone user, or the host of the phone that sent the file.
 var localReader ordering.DeviceKey
 
+// reliedOn is a placeholder in a file's holder list. It says that another member has cleared the file because this device keeps it.
+var reliedOn = ordering.DeviceKey{1}
+
 // holders stores which devices have confirmed a complete copy of a file. A device stays listed if it clears the file later.
 type holders struct {
 	store  *storage.Store
