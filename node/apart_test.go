@@ -356,7 +356,10 @@ func TestLeaverKeepsItsFileUntilAMemberRequestsIt(t *testing.T) {
 		ana, bob := anaWithBob(t)
 		room := bob.inner().ID.String()
 		fetchesOnRequest(ana)
-		id := bob.sends("bye.bin", video, "").ID
+		id := bob.sends("bye.bin", video, "by").ID
+		// The room's goroutine reads the message of an owed file, so reading an edited one must not wait for that goroutine.
+		must(bob.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: id, Text: "bye"}))(t)
+		time.Sleep(meetingTime)
 		bob.leaveAndDelete(lobby)
 		time.Sleep(meetingTime)
 		switchOff(ana, bob)

@@ -65,28 +65,8 @@ func (h *History) addChangeDelivery(ctx context.Context, r *replica.Room, m *cha
 	if status.Received <= 1 {
 		m.EditUndelivered, m.EditOnlyMailed = !status.Mailed, status.Mailed
 	} else if change.Kind == ordering.LineEdited {
-		m.LackEdit = peopleWithout(ctx, r, change.ID)
+		m.LackEdit = v.PeopleWithout(change.ID)
 	}
-}
-
-// peopleWithout returns the sorted ids of the members of whom no device is known to have an entry.
-func peopleWithout(ctx context.Context, r *replica.Room, entry ordering.EntryID) (ids []string) {
-	v := r.View()
-	holds, _ := r.HoldersOf(ctx, entry) // empty if the room is stopping
-	byPerson := make(map[string]bool)
-	for d, has := range holds {
-		if owner, known := v.Authors.Owner(d); known {
-			id := v.PersonOf(owner.Person, owner.Name).ID
-			byPerson[id] = byPerson[id] || has
-		}
-	}
-	for id, has := range byPerson {
-		if !has {
-			ids = append(ids, id)
-		}
-	}
-	slices.Sort(ids)
-	return ids
 }
 
 // hasOpenPage reports whether a phone user has the room open at this node.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
@@ -39,6 +40,19 @@ func (s *savedHolders) update(c *core.Core, chains []core.Held) {
 			}
 		}
 	}
+}
+
+// snapshot returns what s and c know about the given chains.
+func (s *savedHolders) snapshot(c *core.Core, chains []core.Held) roomview.Holdings {
+	all := make(roomview.Holdings, len(chains))
+	for _, chain := range chains {
+		seqs := c.HoldersOf(chain.Origin)
+		for d, held := range s.by {
+			seqs[d] = max(seqs[d], held[chain.Origin])
+		}
+		all[chain.Origin] = seqs
+	}
+	return all
 }
 
 // raise records that d has an entry, and so the earlier ones of its chain.

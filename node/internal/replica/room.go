@@ -257,6 +257,7 @@ func (r *Room) buildComponents() {
 		separation: r.separation,
 	}
 	r.views = &views{
+		holders:    &r.holders,
 		isIsolated: r.sharing.isIsolated,
 		onAgreed:   r.agreed,
 		onPeers:    r.peersChanged,

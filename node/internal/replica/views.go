@@ -45,6 +45,7 @@ type views struct {
 	pending    *pendingChanges
 	delivered  *delivered
 	isIsolated func() bool
+	holders    *savedHolders
 	onAgreed   func()                     // called when a direct conversation has been accepted
 	onPeers    func()                     // called when other peers are reachable
 	onMissed   func([]ordering.DeviceKey) // called with the result of missedByUser
@@ -393,7 +394,7 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 	vs.shownHeld = version
 	switch {
 	case sameHeld:
-		v.Held = old.Held
+		v.Held, v.HeldBy = old.Held, old.HeldBy
 	case v.EverHadAudience() || v.Meta.State == string(chat.Joining):
 		vs.state.core.SetLinked(append(v.LinkedDevices(vs.People.Linked.Has), v.FormerOwnDevices()...))
 		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
@@ -407,6 +408,9 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 	default:
 		vs.state.core.SetLinked(nil)
 		v.Held = vs.state.core.Held()
+	}
+	if !sameHeld {
+		v.HeldBy = vs.holders.snapshot(vs.state.core, v.Held)
 	}
 	v.Delivered = vs.delivered.update(old, v)
 	// Rebuild v.Read at most once per batch of persisted receipts.

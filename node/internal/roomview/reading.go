@@ -89,3 +89,29 @@ func (v *View) SameForPhones(o *View) bool {
 	sameArray := len(a) > 0 && &a[0] == &b[0] // a shared list needs no comparison
 	return sameArray || slices.Equal(a, b)
 }
+
+// Holdings has, for each chain of the local person, the highest seq that each device is known to store.
+type Holdings map[ordering.Origin]map[ordering.DeviceKey]uint64
+
+// PeopleWithout returns the sorted ids of the members of whom no device is known to have an entry. It returns nil for
+// an entry of a chain that is not tracked.
+func (v *View) PeopleWithout(entry ordering.EntryID) (ids []string) {
+	seqs, isTracked := v.HeldBy[entry.Origin]
+	if !isTracked {
+		return nil
+	}
+	byPerson := make(map[string]bool)
+	for d := range v.Member {
+		if owner, known := v.Authors.Owner(d); known {
+			id := v.PersonOf(owner.Person, owner.Name).ID
+			byPerson[id] = byPerson[id] || seqs[d] >= entry.Seq
+		}
+	}
+	for id, has := range byPerson {
+		if !has {
+			ids = append(ids, id)
+		}
+	}
+	slices.Sort(ids)
+	return ids
+}

@@ -77,6 +77,7 @@ type View struct {
 	Guests     map[ordering.DeviceKey]bool // allowed even if not members: voters, learners, vouched devices
 	Vouched    []ordering.DeviceKey        // devices that have shown a credible Admit entry which the graph lacks
 	Held       []core.Held                 // how much of our own and linked devices' chains others hold
+	HeldBy     Holdings                    // like Held, for each device
 	Delivered  ordering.Vector             // how much of those chains is known to be delivered, apart from Held
 	Readers    []Reader
 	Read       map[ReaderKey]uint64 // the Progress of each known receipt

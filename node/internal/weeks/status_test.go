@@ -42,7 +42,8 @@ func (s *screen) isReadPast(m *message, person string) bool {
 	}
 	isLaterNotice := func(line chat.Message) bool {
 		existedAtReading := !s.world.firstShown[line.ID].After(s.model.lastRead[person])
-		return !line.Kind.Said() && line.Index > s.lineOf(m).Index && existedAtReading
+		isOutsideModel := !line.Kind.Said() || isAboutMeeting(&line)
+		return isOutsideModel && line.Index > s.lineOf(m).Index && existedAtReading
 	}
 	hasReadPast := slices.ContainsFunc(s.model.messages, follows) || slices.ContainsFunc(s.lines, isLaterNotice)
 	return s.world.everBlocked(person, m.author) && hasReadPast
