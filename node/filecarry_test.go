@@ -453,7 +453,7 @@ func TestRequestForAnOldFileSurvivesARestartAndCompletesAtTheNextMeeting(t *test
 	})
 }
 
-func TestCarriedFileOfASenderWhoHasLeftIsNotEvictedForANewerOne(t *testing.T) {
+func TestCarriedFileOfASenderWhoHasLeftIsNotEvictedForANewerOneOrALowerLimit(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes, _ := tappedParty(t, "ana", "ben", "cai", "dan")
 		ana, ben, cai := nodes[0], nodes[1], nodes[2]
@@ -466,6 +466,10 @@ func TestCarriedFileOfASenderWhoHasLeftIsNotEvictedForANewerOne(t *testing.T) {
 		cai.stop()
 		ids = append(ids, ana.sendsVideo())
 		ben.wantStored(ids, true, false)
+		for _, lower := range []chat.FileLimits{{Bytes: 1}, {Carry: chat.CarryNothing}} {
+			ben.limitsFiles(lower)
+			ben.wantStored(ids, true, false)
+		}
 	})
 }
 

@@ -53,9 +53,11 @@ func (s *session) tellUndelivered() {
 			if !r.Last.Mine || delivered {
 				what = "change"
 			}
-			s.print.status(
-				"Nobody else has received your last " + what + " in " + r.Name + " yet. " +
-					"Leave the node running: it sends the " + what + " when somebody is online.")
+			advice := "Leave the node running: it sends the " + what + " when somebody is online."
+			if r.Waiting.Reason == chat.WaitConsent && r.Waiting.Removed {
+				advice = "You no longer share a room, so it may not arrive until you share one again."
+			}
+			s.print.status("Nobody else has received your last " + what + " in " + r.Name + " yet. " + advice)
 		}
 	}
 }

@@ -159,17 +159,26 @@ func (c *Cache) applyQuota(ctx context.Context) (chat.Cleared, error) {
 	return c.trim(budget, carrySpareDisk)
 }
 
-// trim evicts carried files until the rest use at most budget bytes, and the disk has the given bytes free.
+// trim evicts carried files until the rest use at most budget bytes, and the disk has the given bytes free. A complete
+// orphan gives way only to a full disk, because it may have no other copy.
 // The caller must hold Cache.mu.
 func (c *Cache) trim(budget, free int64) (evicted chat.Cleared, err error) {
 	list := slices.SortedFunc(maps.Values(c.carried), byEviction)
-	for len(list) > 0 && (totalSize(list) > budget || !storage.Fits(c.host.Dir, uint64(free))) {
-		if err := c.evictLocked(list[0].id); err != nil {
+	total := totalSize(list)
+	for _, f := range list {
+		fitsDisk := storage.Fits(c.host.Dir, uint64(free))
+		if fitsDisk && total <= budget {
+			break
+		}
+		if fitsDisk && f.isOrphan() && c.Store.Has(f.id) {
+			continue
+		}
+		if err := c.evictLocked(f.id); err != nil {
 			return evicted, err
 		}
 		evicted.Files++
-		evicted.Bytes += list[0].size
-		list = list[1:]
+		evicted.Bytes += f.size
+		total -= f.size
 	}
 	return evicted, nil
 }
