@@ -9,8 +9,9 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
-// warningsWithoutDelay lists the warnings of a chat.View whose causes delay no message.
+// warningsWithoutDelay lists the warnings of a chat.View that do not explain a delayed message.
 var warningsWithoutDelay = []chat.WarningKind{
+	chat.WarnTwin, // it is printed when it is found
 	chat.WarnUndelivered,
 	chat.WarnEditUndelivered,
 	chat.WarnStray,

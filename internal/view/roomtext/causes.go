@@ -169,6 +169,9 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 	case undelivered && v.Internet == chat.InternetBlocked:
 		banner = sentences(lang, phrase.BarrierBlocked, phrase.RemedyMoveHere)
 	}
+	if slices.ContainsFunc(warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnTwin }) {
+		banner = strings.TrimSpace(lang.Tr(phrase.Twin) + "\n" + banner)
+	}
 	if r.VisibleHere && r.Settings.NearbyUntil == 0 && MayWrite(r) { // a program or an earlier version has turned that on
 		banner = strings.TrimSpace(banner + "\n" + lang.Tr(phrase.VisibleWithoutEnd))
 	}

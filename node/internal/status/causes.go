@@ -39,6 +39,9 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 	if rp.host.Net.Offline() && !anyMemberAnswers(rp.host.Net.Peers()) { // members on this computer need no network
 		all = append(all, chat.Warning{Kind: chat.WarnNoNetwork})
 	}
+	if rp.host.Net.HasTwin() {
+		all = append(all, chat.Warning{Kind: chat.WarnTwin})
+	}
 	for _, v := range views {
 		all = append(all, rp.mailboxWarnings(ctx, v, now)...)
 		all = append(all, restoreWarnings(v, rp.Stalls.isUnsettled(v.Room.ID))...)

@@ -37,9 +37,6 @@ func (rp *Reporter) warnings(s *chat.Status) (all []chat.Warning) {
 	if rp.bootstrap && s.Outside == chat.OutsideNo {
 		all = append(all, chat.Warning{Kind: chat.WarnUnreachable})
 	}
-	if rp.host.Net.HasTwin() {
-		all = append(all, chat.Warning{Kind: chat.WarnTwin})
-	}
 	if rp.host.Since(rp.host.CopiedAt()) < copyWarningTTL {
 		all = append(all, chat.Warning{Kind: chat.WarnCopied})
 	}
