@@ -27,18 +27,22 @@ type Contact struct {
 	Rooms       []string // names of the shared group rooms
 	In          []string // ids of the shared group rooms
 	Direct      string   // id of their direct conversation, "" if there is none yet
+	LeftBehind  bool     // a group has gone on without one of the person's computers, which still reads Direct
 }
 
 // Title returns the contact's name as a list shows it.
 func (c *Contact) Title() string { return markup.VisibleLine(c.Called()) }
 
 // Known describes which rooms the reader shares with the contact. It starts with a warning if the contact
-// uses another person's name.
+// uses another person's name, or has a computer that was left behind.
 func (c *Contact) Known(lang locale.Language) string {
 	const named = 3 // maximum number of rooms listed
 	text := lang.Tr(phrase.KnownDirectly)
 	if len(c.Rooms) > 0 {
 		text = lang.Tr(phrase.KnownFrom, locale.Args{"Rooms": strings.Join(c.Rooms[:min(len(c.Rooms), named)], ", ")})
+	}
+	if c.LeftBehind {
+		text = lang.Tr(phrase.LeftBehindShort) + " · " + text
 	}
 	if doubt := roster.ShortNamesakeWarning(lang, c.Namesake); doubt != "" {
 		return doubt + " · " + text
@@ -49,6 +53,7 @@ func (c *Contact) Known(lang locale.Language) string {
 // MembersNode is what ReadContacts needs of a node.
 type MembersNode interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
+	View(ctx context.Context) (chat.View, error)
 }
 
 // ReadContacts returns the people in the given rooms, in room order. It omits the reader, blocked people,
@@ -73,7 +78,17 @@ func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]C
 	}
 	all := slices.DeleteFunc(b.all, func(c Contact) bool { return b.out[c.ID] })
 	tagNamesakes(all)
-	return all, nil
+	view, err := node.View(ctx)
+	markLeftBehind(all, view.Warnings)
+	return all, err
+}
+
+// markLeftBehind marks the contacts whose direct conversation has a warning about a computer that was left behind.
+func markLeftBehind(all []Contact, warnings []chat.Warning) {
+	for i := range all {
+		concerns := func(w chat.Warning) bool { return w.Kind == chat.WarnLeftBehind && w.RoomID == all[i].Direct }
+		all[i].LeftBehind = slices.ContainsFunc(warnings, concerns)
+	}
 }
 
 // contactBook collects contacts.

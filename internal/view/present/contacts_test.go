@@ -17,6 +17,10 @@ func (m membersByRoom) Members(_ context.Context, room string) ([]chat.Member, e
 	return m[room], nil
 }
 
+func (membersByRoom) View(context.Context) (chat.View, error) {
+	return chat.View{Warnings: []chat.Warning{{Kind: chat.WarnLeftBehind, RoomID: "with Eva"}}}, nil
+}
+
 func TestReadContactsListsMessageablePeopleAndTagsNamesakes(t *testing.T) {
 	at := func(people ...chat.Person) chat.Member { return chat.Member{People: people} }
 	owner := func(name, id string) chat.Person { return chat.Person{Name: name, ID: id, Owner: true} }
@@ -36,7 +40,7 @@ func TestReadContactsListsMessageablePeopleAndTagsNamesakes(t *testing.T) {
 	for _, c := range contacts {
 		got = append(got, c.Title()+"/"+c.Known(locale.English)+"/"+c.Direct)
 	}
-	want := []string{"Bob/In Choir, Garden/with Bob", "Clara (cccc 1111)/In Choir/", "clara (cccc 2222)/In Garden/", "Eva/You have a direct conversation/with Eva"}
+	want := []string{"Bob/In Choir, Garden/with Bob", "Clara (cccc 1111)/In Choir/", "clara (cccc 2222)/In Garden/", "Eva/Careful: may reach a lost computer · You have a direct conversation/with Eva"}
 	if err != nil || !slices.Equal(got, want) {
 		t.Errorf("the contacts are %q, %v", got, err)
 	}

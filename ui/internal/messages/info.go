@@ -90,6 +90,7 @@ func (d *Dialogs) Revised() {
 type Node interface {
 	Info(ctx context.Context, room, id string) (chat.Info, error)
 	Members(ctx context.Context, room string) ([]chat.Member, error)
+	View(ctx context.Context) (chat.View, error)
 	Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error)
 	Hide(ctx context.Context, room string, ids []string) error
 	FetchFile(ctx context.Context, room, id string) error

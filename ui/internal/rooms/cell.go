@@ -173,7 +173,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-// RoomItem returns a picker item for a room. A direct chat uses the contact's title if the contact has a tag.
+// RoomItem returns a picker item for a room. A direct chat shows the contact if the contact has a tag or a warning.
 func RoomItem(r *chat.Room, contacts []present.Contact) kit.PickItem {
 	who, text, _ := rowview.RoomPreview(kit.Lang(), r)
 	item := kit.PickItem{
@@ -184,8 +184,8 @@ func RoomItem(r *chat.Room, contacts []present.Contact) kit.PickItem {
 		Who:   roomtext.RoomAvatarKey(r),
 		Face:  true,
 	}
-	isTaggedContact := func(c present.Contact) bool { return c.Direct == r.ID && c.Tag != "" }
-	if i := slices.IndexFunc(contacts, isTaggedContact); i >= 0 {
+	needsDetails := func(c present.Contact) bool { return c.Direct == r.ID && (c.Tag != "" || c.LeftBehind) }
+	if i := slices.IndexFunc(contacts, needsDetails); i >= 0 {
 		item.Title = contacts[i].Title()
 		item.By = ""
 		item.Text = contacts[i].Known(kit.Lang())
