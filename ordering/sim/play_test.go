@@ -245,7 +245,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"lost-entries":     scripted("p11_lost_entries", "U15"),
 	"recover-blind":    scripted("p11_missed_entry", "L-4"),
 	"lost-mailbox":     scripted("46_lost_mailbox", "U15"),
-	"split-log":        scripted("p11_split_log", "P11"),
+	"shorter-list":     scripted("p11_shorter_list_gets_a_snapshot", "P11"),
 	"inherit":          scripted("p14_pupil_is_ahead", "P-3"),
 	"early-heir":       scripted("p14_inherited_too_early", "P14"),
 	"removed-offer":    scripted("p03_entry_of_the_removed", "U8"),
