@@ -65,7 +65,8 @@ func (ds *Devices) linkFor(ctx context.Context, b devicebook.Book, d ordering.De
 		return linkToLeave(ctx, r, d)
 	}
 	_, removable := b.Consent(d, ds.host.Device)
-	if !removable || r.View().Former(d) { // a former member rejoins only at its own request
+	v := r.View()
+	if !removable || v.Leaving || v.Former(d) { // a former member rejoins only at its own request
 		return ""
 	}
 	link, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(b.NameOf(d), "?"))
