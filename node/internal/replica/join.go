@@ -92,7 +92,8 @@ type joining struct {
 	replayRemoval func()
 	// asker is the local person who requested to join, if known. The room's goroutine sets it.
 	asker atomic.Pointer[people.Profile]
-	// found has the members that the link does not name, and that have proved to know its invite. loadKept sets it first.
+	// found has the members that the link does not name, and that have proved to know its invite. It is never nil once the room
+	// is loaded.
 	found atomic.Pointer[[]ordering.DeviceKey]
 	// interrupt ends the current attempt or pause of AskToJoin, so that a new invite is tried at once.
 	interrupt atomic.Pointer[context.CancelFunc]

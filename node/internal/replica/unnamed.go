@@ -66,7 +66,7 @@ func (j *joining) askAnyMember(
 	if v := j.View(); v.Private() || v.SeeksNewAdmission() { // not every member can admit this device
 		return j.askOnce(ctx, l, false)
 	}
-	// A member stops answering the call once this device has been admitted and removed, so it is remembered.
+	// Remember the members that have answered. They stop answering the call once this device has been admitted and removed.
 	found := slices.Clone(*j.found.Load())
 	for _, d := range unnamed.search(ctx, l) {
 		if !slices.Contains(found, d) {
