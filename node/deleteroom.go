@@ -140,6 +140,9 @@ func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 			return err
 		}
 	}
+	if err := n.directs.RememberMembers(ctx, r.View()); err != nil {
+		return err
+	}
 	if err := r.End(ctx); err != nil {
 		return err
 	}

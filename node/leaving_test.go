@@ -236,6 +236,36 @@ func TestDirectRequestArrivesAlthoughEitherPersonHasLeftTheGroup(t *testing.T) {
 	}
 }
 
+func TestDirectRequestArrivesForAMonthAfterItsRecipientHasDeletedTheGroup(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		var room string
+		ana.workAlone(func() { room, _ = ana.writeTo("Bob", "in private") })
+		switchOn(bob, cid)
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		bob.succeeds(bob.DeleteRoom(t.Context(), lobby, true))
+		switchOff(bob, cid)
+		meetBriefly(ana, cid)
+
+		switchOn(ana, bob)
+		if request := bob.untilDirect(room, chat.WaitRequest, "in private"); request.Name != "Ana" {
+			t.Errorf("the request is called %q", request.Name)
+		}
+		if bob.takes(ana, cid, 1) {
+			t.Error("a request in the name of another member is taken")
+		}
+		switchOff(ana, bob)
+		time.Sleep(31 * 24 * time.Hour)
+		switchOn(bob, cid)
+		if bob.takes(cid, cid, 2) {
+			t.Error("a request is taken after a month")
+		}
+	})
+}
+
 func TestDeletingAGroupWaitsUntilARequestToOneOfItsMembersHasArrived(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -2,6 +2,7 @@ package direct
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
@@ -53,6 +55,9 @@ func (ds *Conversations) Wake() {
 
 // Run delivers requests and merges rooms until ctx ends.
 func (ds *Conversations) Run(ctx context.Context) error {
+	if _, err := ds.deletedGroups(ctx); err != nil && ctx.Err() == nil {
+		ds.host.Log.Warn("could not forget the members of deleted groups", "err", err)
+	}
 	underWay := make(map[delivery]func())
 	for {
 		select {
@@ -218,17 +223,15 @@ func (ds *Conversations) consider(
 	// The creating device may have been removed since.
 	wasHome := func(r *replica.Room) bool { return r.View().Authors.IsOwnDevice(maker, g.Pair.From) }
 	fromRequester := homes[d] != "" && slices.ContainsFunc(ds.rooms.All(), wasHome)
-	if !fromRequester {
-		return false
-	}
 	forThisDevice := homes[self] == "" && ds.rooms.LastDevicesOf(g.Pair.To)[self] != ""
-	if !forThisDevice || ds.people.Blocks.Has(g.Pair.From) {
+	isAuthentic := fromRequester && forThisDevice || ds.sharedDeletedGroup(ctx, g.Pair, d, maker)
+	if !isAuthentic || ds.people.Blocks.Has(g.Pair.From) {
 		return false
 	}
 	if !viaMailbox && !req.Established && ds.offerInstead(ctx, d, g.Pair, l.Room) {
 		return false
 	}
-	l.Name = homes[d]
+	l.Name = cmp.Or(homes[d], naming.Shown(g.NodeName, "?"))
 	return ds.take(ctx, run, g, l, req)
 }
 

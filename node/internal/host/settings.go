@@ -36,6 +36,8 @@ const (
 	SettingMailed   = "mailed/"   // + room id: like SettingHeld, for mailboxes
 	SettingHeldBy   = "held-by/"  // + room id: like SettingHeld, for each device: pairs of a device key and a vector
 
+	SettingDeletedMembers = "deleted members " // + room id: digests of the devices of a deleted group, as JSON; survives the deletion
+
 	SettingAttestations = "attestations/" // + room id: the attestations that this node forwards
 	SettingRejection    = "rejection/"    // + room id: the member that does not accept this device's admission, and why
 	SettingReordered    = "reordered/"    // + room id: when a recovery last replaced the order here, in Unix milliseconds

@@ -13,6 +13,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -179,6 +180,13 @@ func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]bool {
 		}
 	}
 	return unlinked
+}
+
+// WasRemoved reports whether any room lists d as removed.
+func (g *Registry) WasRemoved(d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(g.All(), func(r *replica.Room) bool {
+		return slices.ContainsFunc(r.View().Members, func(m dag.Member) bool { return m.Device == d && m.Removed })
+	})
 }
 
 // MayShareRoomWith reports whether p is a member of a room that this device is in or has only left, or the members of one of
