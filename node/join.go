@@ -107,13 +107,17 @@ func (n *Node) joinRoom(ctx context.Context, link string) (chat.Room, error) {
 	case old != nil:
 		return chat.Room{}, errNoOffer(old)
 	}
+	l, unusable := readInvite(link, n.host.Now())
+	if r := n.rooms.Room(l.Room); r != nil { // the last steps of a departure would undo the return
+		r.Departing.Lock()
+		defer r.Departing.Unlock()
+	}
 	room, err := n.useInvite(ctx, link)
 	if err != nil {
 		return room, err
 	}
 	id, _ := devicebook.ID(room.ID)
 	r := n.rooms.Room(id)
-	l, unusable := readInvite(link, n.host.Now())
 	if r != nil && unusable == nil && room.State == chat.Joined {
 		if err := r.SaveInvite(ctx, l); err != nil {
 			return room, err
@@ -181,6 +185,9 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 
 func (n *Node) leave(r *replica.Room) error {
 	ctx := n.host.Ctx // leaving takes several steps, which must finish even if the caller does not wait
+	r.Departing.Lock()
+	defer r.Departing.Unlock()
+	chosenAt := n.host.Now()
 	inside := r.View().Inside()
 	hasNoCopy := r.View().Entries == 0
 	leaving := r.View().DevicesWith(n.host.Device)
@@ -198,7 +205,7 @@ func (n *Node) leave(r *replica.Room) error {
 	err := r.Resign(ctx)
 	n.membersChanged()
 	if err == nil && inside {
-		err = n.devices.Left(ctx, r.ID)
+		err = n.devices.Left(ctx, r.ID, chosenAt)
 	}
 	if err == nil && hasNoCopy && r.HasPendingLeave() { // the device may fetch the history, but only in order to leave
 		err = r.PostponeDeletion(ctx, n.host.Now().Add(maxPostponement))

@@ -208,10 +208,11 @@ func observeAll[ID ~[32]byte](b devicebook.Book, kind string, chosen map[ID]stri
 	}
 }
 
-// Left records that the person left a room, so that the linked devices leave it too.
-func (ds *Devices) Left(ctx context.Context, room ordering.RoomID) error {
-	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
-		b.Observe(people.ChoiceOf(people.ChoiceRoom, room), "", now)
+// Left records that the person left a room, so that the linked devices leave it too. Leaving can take seconds, in which the
+// person may return on another device. The record therefore has the time of the choice.
+func (ds *Devices) Left(ctx context.Context, room ordering.RoomID, chosenAt time.Time) error {
+	return ds.Edit(ctx, func(b devicebook.Book, _ time.Time) {
+		b.Observe(people.ChoiceOf(people.ChoiceRoom, room), "", chosenAt)
 	})
 }
 
@@ -262,7 +263,7 @@ func (ds *Devices) Rejoined(ctx context.Context, room ordering.RoomID) error {
 }
 
 // maxLeaveDuration bounds the time between a device's "left" line and the end of its leaving. This device may know only
-// the date of the line, whereas the device that left has recorded the later date.
+// the date of the line, whereas a device with a version up to 0.4.0 has recorded the later date.
 const maxLeaveDuration = time.Minute
 
 // applyPending applies the pending setting changes made on other devices.

@@ -59,6 +59,8 @@ type Room struct {
 	Deletes atomic.Uint64 // number of commits that deleted or edited messages (release.go)
 	Erased  atomic.Uint64 // number of those commits whose old text is erased from disk
 
+	Departing longlock.Mutex // held during all the steps by which the node leaves the room
+
 	*shared
 	settings chat.RoomSettings
 	peers    peerSessions
