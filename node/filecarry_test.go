@@ -473,6 +473,20 @@ func TestCarriedFileOfASenderWhoHasLeftIsNotEvictedForANewerOneOrALowerLimit(t *
 	})
 }
 
+func TestCarriedFileOfARemovedComputerIsNotEvictedForALowerQuota(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes, _ := tappedParty(t, "ana", "ben", "cai")
+		ana, ben, cai := nodes[0], nodes[1], nodes[2]
+		ana.limitsFiles(chat.FileLimits{Carry: chat.CarryNothing})
+		ids := []string{cai.sendsVideo()}
+		ben.wantStored(ids, true)
+		cai.stop()
+		ana.expel(cai, ben)
+		ben.limitsFiles(chat.FileLimits{Carry: chat.CarryNothing})
+		ben.wantStored(ids, true)
+	})
+}
+
 func TestSenderLearnsThatANewcomerHasTheVideoAtTheirFirstMeeting(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob")

@@ -61,7 +61,7 @@ func setCarryQuota(ctx context.Context, c *client.Client, text string) error {
 
 func carryWords(s chat.Space) string {
 	if s.CarryQuota == 0 && s.Carried > 0 {
-		return fmt.Sprintf("This node takes no more files for other members. It keeps %s of files whose senders have left, "+
+		return fmt.Sprintf("This node takes no more files for other members. It keeps %s of files whose senders are no longer members, "+
 			"because there may be no other copy.", chat.SizeText(s.Carried))
 	}
 	if s.CarryQuota == 0 {

@@ -36,10 +36,10 @@ func attachmentOf(r *replica.Room, row *storage.Row) attachment {
 
 func byArrival(a, b attachment) int { return cmp.Compare(a.arrival, b.arrival) }
 
-// isOrphan reports whether the file's sender has left the room, so that a carried copy may be the only one.
+// isOrphan reports whether the file's sender has left the room or was removed, so that a carried copy may be the only one.
 func (f attachment) isOrphan() bool {
 	v, sender := f.room.View(), f.message.Origin.Device
-	return v.Former(sender) && !v.Expelled(sender) || v.HasDeparted(sender)
+	return v.Former(sender) || v.HasDeparted(sender)
 }
 
 // byEviction orders carried files by when they are evicted: the oldest first, but orphans after all others.

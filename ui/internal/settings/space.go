@@ -109,6 +109,9 @@ func (p *spacePage) showTotal(s chat.Space) {
 	if s.Carried > 0 {
 		total += "\n" + kit.Tr(phrase.CarryUsed, locale.Args{"Size": kit.Lang().FileSize(s.Carried)})
 	}
+	if s.Carried > s.CarryQuota {
+		total += " " + kit.Tr(phrase.CarryOrphans)
+	}
 	if s.Unconverted > 0 {
 		total += "\n" + kit.Tr(phrase.SpaceConverts, locale.Args{"Percent": 100 - s.Unconverted})
 	}
