@@ -229,6 +229,9 @@ const refusalRule = "After a refusal, requests are ignored for a week."
 
 // RoomWaiting is like [Waiting], but also uses the room's mailboxes and last message for a more precise text.
 func RoomWaiting(r *chat.Room) string {
+	if r.Waiting.Reason == chat.WaitBlocked && isHeldBack(r.Last) {
+		return "Your last message is not delivered while the block lasts. " + Waiting(r.ID, r.Waiting)
+	}
 	if r.Waiting.Reason != chat.WaitConsent {
 		return Waiting(r.ID, r.Waiting)
 	}
@@ -266,6 +269,11 @@ func RoomWaiting(r *chat.Room) string {
 		return text + "What you write goes to the mailbox " + List(names) + " once it can be reached."
 	}
 	return text + "What you write goes to the mailbox " + List(names) + "."
+}
+
+// isHeldBack reports whether m, which may be nil, is a message of the user that has reached no other member or mailbox.
+func isHeldBack(m *chat.Message) bool {
+	return m != nil && m.Mine && m.Kind.Said() && m.Received <= 1 && !m.Mailed
 }
 
 // direct implements Waiting for the reasons specific to direct conversations.

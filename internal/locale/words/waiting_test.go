@@ -1,6 +1,7 @@
 package words
 
 import (
+	"strings"
 	"testing"
 
 	"tertulia/chat"
@@ -14,6 +15,16 @@ func TestWaitingSaysHowManyMembersMustAnswer(t *testing.T) {
 		w := chat.Waiting{Reason: chat.WaitAnswer, Members: []string{"Ana", "Ben", "Cid"}, Enough: enough}
 		if got := Waiting("", w); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestBlockSaysThatItHoldsBackTheLastMessage(t *testing.T) {
+	r := chat.Room{Waiting: chat.Waiting{Reason: chat.WaitBlocked, Members: []string{"Cy"}}}
+	for received, isHeld := range map[int]bool{1: true, 2: false} {
+		r.Last = &chat.Message{Kind: chat.KindText, Mine: true, Received: received}
+		if got := RoomWaiting(&r); strings.Contains(got, "not delivered") != isHeld {
+			t.Errorf("with %d copies, the text is %q", received, got)
 		}
 	}
 }

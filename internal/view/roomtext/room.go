@@ -120,6 +120,8 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 		text = phrase.DeviceGone
 	case text == phrase.WaitRemoved && len(r.Waiting.Members) > 0:
 		text = phrase.WaitRemovedBy
+	case text == phrase.WaitBlocked && isUndelivered(r.Last):
+		text = phrase.WaitUnblocking
 	case awaitsLinkedDevice(r):
 		text = phrase.WaitLinked
 	case r.Waiting.Recorded:

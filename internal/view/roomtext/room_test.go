@@ -65,6 +65,16 @@ func TestClosedRoomReasonsAreTranslatedToPortuguese(t *testing.T) {
 	}
 }
 
+func TestBlockedConversationSaysThatTheLastMessageIsHeldBack(t *testing.T) {
+	r := chat.Room{State: chat.Joined, Kind: chat.Direct, Waiting: chat.Waiting{Reason: chat.WaitBlocked, Members: []string{"Bob"}}}
+	for received, isHeld := range map[int]bool{1: true, 2: false} {
+		r.Last = &chat.Message{Kind: chat.KindText, Mine: true, Received: received}
+		if got := ClosedText(locale.English, &r); strings.Contains(got, "not delivered") != isHeld {
+			t.Errorf("with %d copies, the text is %q", received, got)
+		}
+	}
+}
+
 func TestLeaveTextWarnsSoleAdminEvenWithLinkedDevice(t *testing.T) {
 	room := chat.Room{State: chat.Joined, Members: 2, Rules: []chat.Rule{chat.RuleAsk}}
 	members := []chat.Member{{PeerID: "desk", Self: true, Admin: 1}, {PeerID: "laptop", LinkedTo: "desk", Admin: 2}, {PeerID: "bob"}}
