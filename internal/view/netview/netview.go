@@ -129,16 +129,11 @@ func (n *State) member(c *chat.Member, elsewhere bool) Member {
 	}
 	for i := range n.peers {
 		if p := &n.peers[i]; p.Name == c.Name && !c.Self {
-			m.state = p.State
 			m.rtt = p.RTT
 			m.relayed = p.Relayed
 			m.near = p.Near
 			m.via = p.Via
 			m.apart = len(p.HeardBy) > 0
-			// A peer that has been silent only briefly is still shown as connected.
-			if p.State == chat.PeerSuspected && c.State == chat.PeerConnected {
-				m.state = c.State
-			}
 		}
 	}
 	for i := range s.Replicas {

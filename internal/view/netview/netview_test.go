@@ -255,3 +255,12 @@ func TestNetworkSummaryForPendingJoinMatchesConversationAdvice(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestConnectedComputerThatTakesNoPartInTheRoomIsNotOnline(t *testing.T) {
+	room := chat.Room{State: chat.Joined, Members: 2, Online: 1}
+	status := chat.Status{Peers: []chat.Peer{{Name: "bob", State: chat.PeerConnected}}}
+	members := []chat.Member{{Name: "ana", Self: true}, {Name: "bob", State: chat.PeerJoined}}
+	if how, _, _ := New(locale.English, &room, &status, members, false).Summary(); how != phrase.Nobody {
+		t.Errorf("the summary is %q", how)
+	}
+}
