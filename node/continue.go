@@ -56,7 +56,7 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 	if err != nil {
 		return chat.Room{}, err
 	}
-	offer.Successor = successor.ID
+	offer.Successor, offer.WallMS = successor.ID, n.host.Now().UnixMilli()
 	err = n.prepareSuccessor(ctx, old, successor, &offer)
 	if err == nil {
 		err = old.WriteAndWait(ctx, old.OfferEntry(&offer))

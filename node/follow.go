@@ -210,12 +210,13 @@ func isInside(successor *replica.Room) bool {
 	return successor != nil && successor.View().Inside() && !successor.View().IsLeft()
 }
 
-// tendSuccessors does what following leaves for later, until ctx is done. It moves phones, mailboxes and removals to a
-// successor once this device is inside, and shows the earlier room again if the successor is lost.
+// tendSuccessors does what following leaves for later, until ctx is done. Once this device is inside a successor, it moves
+// phones, mailboxes and removals there, and passes the offer on. It shows the earlier room again if the successor is lost.
 func (n *Node) tendSuccessors(ctx context.Context) {
 	changes := n.host.Changes(ctx)
 	hasPhones := make(map[ordering.RoomID]bool) // the successors to which the phones have moved
 	removals := make(map[missedRemoval]bool)
+	informed := make(map[offerAt]uint64)
 	mailboxes := mailing.NewSuccessors(n.host)
 	for isOpen := true; isOpen; _, isOpen = <-changes {
 		maps.DeleteFunc(hasPhones, func(id ordering.RoomID, _ bool) bool { return n.rooms.Predecessor(id) == nil })
@@ -228,6 +229,7 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 					err = old.SetFollowed(ctx, id, false)
 				case successor.View().Inside():
 					mailboxes.Announce(old, successor)
+					n.passOfferOn(old, successor, informed)
 					err = repeatRemovals(ctx, old, successor, removals)
 					if !hasPhones[id] {
 						hasPhones[id] = true

@@ -382,6 +382,8 @@ func (n *Node) serveCall(ctx context.Context, d ordering.DeviceKey, req wire.Mai
 		return n.recognizer().Serve(ctx, d, req)
 	case replica.InviteCall:
 		return n.recognizer().ServeInvite(ctx, d, req)
+	case replica.OfferCall:
+		return n.serveOffer(ctx, d, req)
 	case devices.DeliveryCall:
 		return n.devices.ServeDelivery(ctx, d, req)
 	case devices.NearbyLinkCall:

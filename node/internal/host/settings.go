@@ -127,5 +127,9 @@ const SettingArchivedElsewhere = "archived-elsewhere/"
 // SettingFollowed is followed by a room id. It holds the ids of the successors to which the user has followed, concatenated.
 const SettingFollowed = "followed/"
 
+// SettingPassedOffer is followed by a room id, "/" and a device key in hex. It holds that device's key and its offer to continue
+// the room, as a follower has passed it on.
+const SettingPassedOffer = "passed-offer/"
+
 // SettingDrafts holds the drafts that the person's linked devices share, as a JSON workspace.Drafts.
 const SettingDrafts = "shared-drafts"

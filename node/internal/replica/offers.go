@@ -33,14 +33,14 @@ func (ls *lines) loadOffers(ctx context.Context) error {
 	}
 	var offers []roomview.Offer
 	ls.offerAwaitsKey = false
-	seen := make(map[ordering.DeviceKey]bool)
+	newestMS := make(map[ordering.DeviceKey]int64)
 	for i := range rows {
 		row := &rows[i]
 		author := row.ID.Origin.Device
-		if seen[author] || ls.state.pair != (ordering.Pair{}) {
+		if _, hasNewer := newestMS[author]; hasNewer || ls.state.pair != (ordering.Pair{}) {
 			continue
 		}
-		seen[author] = true
+		newestMS[author] = row.WallMS
 		e, _, err := ls.Host.Store.Entry(ctx, ls.ID, row.ID)
 		if err != nil {
 			ls.offerAwaitsKey = true
@@ -49,19 +49,27 @@ func (ls *lines) loadOffers(ctx context.Context) error {
 		p, err := ls.keys.Ring.Read(e)
 		if err != nil { // the line has lost its body, or its key has come in the same commit
 			ls.offerAwaitsKey = true
+			newestMS[author] = 0
 			continue
 		}
-		if o, ok := roomview.ParseOffer(p.Text); ok && o.Successor != ls.ID {
-			o.By, o.Arrival, o.WallMS = author, row.Arrival, row.WallMS
+		if o, ok := roomview.ParseOffer(p.Text, author, ls.ID); ok {
+			o.Arrival = row.Arrival
 			offers = append(offers, o)
+		}
+	}
+	slices.Reverse(offers)
+	passedOn, err := ls.passedOffers(ctx)
+	for _, o := range passedOn {
+		if o.WallMS > newestMS[o.By] {
+			isOlder := func(other roomview.Offer) bool { return other.By == o.By }
+			offers = append(slices.DeleteFunc(offers, isOlder), o)
 		}
 	}
 	if len(offers)+len(ls.offers) > 0 {
 		ls.shownMembersVersion = -1
 	}
-	slices.Reverse(offers)
 	ls.offers = offers
-	return nil
+	return err
 }
 
 // reloadOffers is like loadOffers, and logs an error.
@@ -120,7 +128,7 @@ func (r *Room) Retitle(ctx context.Context) error { return r.calls.do(ctx, r.vie
 func (r *Room) OfferEntry(o *roomview.Offer) *PendingEntry {
 	p := ordering.Payload{Name: r.Host.NodeID}
 	if o != nil {
-		p.Text = o.Text()
+		p.Text = o.Sign(r.Host.Key, r.ID)
 	}
 	return r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Offer.ID(rand.Text()), p)
 }

@@ -1,6 +1,7 @@
 package roomview
 
 import (
+	"crypto/ed25519"
 	"encoding/base64"
 	"slices"
 
@@ -15,31 +16,45 @@ type Offer struct {
 	Without   []ordering.DeviceKey // the devices that the author has chosen to leave behind
 	Kept      []ordering.DeviceKey // the devices that the author has admitted to the successor
 	Seen      ordering.Vector      // the entries of the devices in Without that the author had
+	WallMS    int64                // when the offer was made
 
-	By      ordering.DeviceKey // the author of the line
-	Arrival uint64             // the line's storage.Row.Arrival
-	WallMS  int64              // the line's date
+	By      ordering.DeviceKey // the author
+	Text    string             // the signed text
+	Arrival uint64             // the line's storage.Row.Arrival; 0 if a follower has passed the offer on
 }
 
-// Text returns the text of the line that makes the offer.
-func (o *Offer) Text() string {
+// Sign returns the text of the line that makes the offer in a room. The text has a signature of its own, so that a follower
+// can pass it on without the entries that the line depends on.
+func (o *Offer) Sign(key ed25519.PrivateKey, room ordering.RoomID) string {
 	var out ordering.Encoder
+	out.U64(uint64(o.WallMS))
 	out.Raw(o.Successor[:])
 	out.Vector(o.Seen)
 	out.U16(uint16(len(o.Without)))
 	for _, d := range slices.Concat(o.Without, o.Kept) {
 		out.Raw(d[:])
 	}
-	return base64.StdEncoding.EncodeToString(out.B)
+	signature := ed25519.Sign(key, offerToSign(room, out.B))
+	return base64.StdEncoding.EncodeToString(slices.Concat(signature, out.B))
 }
 
-// ParseOffer reverses [Offer.Text]. It returns false for a malformed text, and for the empty text that withdraws an offer.
-func ParseOffer(text string) (o Offer, ok bool) {
+func offerToSign(room ordering.RoomID, fields []byte) []byte {
+	return slices.Concat([]byte("tertulia offer 1\x00"), room[:], fields)
+}
+
+// ParseOffer reverses [Offer.Sign]. It returns false for a text that is malformed or not signed by author, and for the empty
+// text that withdraws an offer.
+func ParseOffer(text string, author ordering.DeviceKey, room ordering.RoomID) (Offer, bool) {
 	b, err := base64.StdEncoding.DecodeString(text)
-	if err != nil {
+	if err != nil || len(b) < ed25519.SignatureSize {
 		return Offer{}, false
 	}
-	in := ordering.Decoder{B: b}
+	signature, fields := b[:ed25519.SignatureSize], b[ed25519.SignatureSize:]
+	if !ed25519.Verify(author[:], offerToSign(room, fields), signature) {
+		return Offer{}, false
+	}
+	in := ordering.Decoder{B: fields}
+	o := Offer{By: author, Text: text, WallMS: int64(in.U64())}
 	in.Fill(o.Successor[:])
 	o.Seen = in.Vector()
 	without := int(in.U16())
@@ -47,7 +62,7 @@ func ParseOffer(text string) (o Offer, ok bool) {
 	for len(in.B) > 0 && in.Err == nil {
 		devices = append(devices, in.Device())
 	}
-	if in.Err != nil || without > len(devices) {
+	if in.Err != nil || without > len(devices) || o.Successor == room {
 		return Offer{}, false
 	}
 	o.Without, o.Kept = devices[:without], devices[without:]
