@@ -12,7 +12,9 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/earlier"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
+	"tertulia/ordering"
 	"tertulia/p2p/wire"
 )
 
@@ -128,6 +130,92 @@ func TestAComputerThatWasLeftBehindGetsIntoTheSuccessorByNoLink(t *testing.T) {
 				t.Errorf("%s has %+v", r.NodeID(), room)
 			}
 		}
+	})
+}
+
+func TestComputerThatWasLeftBehindIsToldAlthoughEverybodyHasFollowed(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		switchOff(ana)
+		bob.continues("Ana")
+		cid.follows()
+		switchOff(bob)
+		switchOn(ana)
+		ana.host.Net.Meet(cid.Addrs())
+		ana.untilOffers(1)
+		time.Sleep(meetingTime)
+		for _, m := range must(ana.Members(t.Context(), lobby))(t) {
+			if !m.Self && m.State == chat.PeerConnected {
+				t.Errorf("%s is shown as online", m.Name)
+			}
+		}
+		switchOff(ana, cid)
+		switchOn(ana)
+		if offer := ana.untilOffers(1)[0]; offer.Included || offer.By != "Bob" {
+			t.Errorf("the offer is %+v", offer)
+		}
+	})
+}
+
+func TestMemberWhomALostComputerHasRemovedGetsTheOfferAndFollows(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		finder, bob, cid := nodes[0], nodes[1], nodes[2]
+		bob.workAlone(func() {
+			bob.continues("Ana")
+			bob.tell("the door code")
+		})
+		switchOn(finder, cid)
+		finder.expel(cid)
+		time.Sleep(meetingTime)
+		switchOff(finder)
+		switchOn(bob)
+		cid.follows()
+		cid.untilSays("the door code")
+		cid.tell("thanks")
+		bob.untilSays("the door code", "thanks")
+	})
+}
+
+func TestPassedOfferMustBeSignedByItsAuthorAndEndsWhenWithdrawn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		old := ana.inner().ID
+		forged := roomview.Offer{Successor: ordering.RoomID{1}, WallMS: time.Now().UnixMilli()}
+		forged.By, forged.Text = bob.device(), forged.Sign(cid.host.Key, old)
+		ana.serveCall(t.Context(), cid.device(), replica.OfferRequest(old, &forged))
+		if offers := ana.state(lobby).Offers; len(offers) > 0 {
+			t.Fatalf("a forged offer is shown: %+v", offers)
+		}
+		successor := bob.continues("Ana")
+		ana.untilOffers(1)
+		time.Sleep(meetingTime)
+		bob.succeeds(bob.LeaveRoom(t.Context(), successor.ID))
+		ana.untilOffers(0)
+	})
+}
+
+func TestBackupOfALostComputerGetsIntoTheSuccessorOnlyWithApproval(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		backup := ana.backup()
+		successor := bob.continues("Ana")
+		restored := ana.restoredFrom(backup)
+		must(restored.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t)
+		time.Sleep(5 * time.Minute)
+		room := bob.state(successor.ID)
+		if room.Members != 1 || len(room.Newcomers) != 1 || room.Newcomers[0].RemovedBy != "Bob" {
+			t.Fatalf("the successor has %d members, and the requests %+v", room.Members, room.Newcomers)
+		}
+		bob.succeeds(bob.AcceptNewcomer(t.Context(), successor.ID, room.Newcomers[0].PeerID))
+		restored.untilInside(successor.ID)
 	})
 }
 

@@ -175,6 +175,9 @@ func NewcomerWords(n chat.Newcomer) string {
 	}
 	if n.RemovedBy != "" {
 		text += ", removed before by " + Escape(n.RemovedBy)
+		if !n.Phone {
+			text += " (if this is the backup of a lost computer, its finder would get in too)"
+		}
 	}
 	if n.RefusedBy != "" {
 		text += ", refused by " + Escape(n.RefusedBy)

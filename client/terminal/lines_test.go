@@ -9,7 +9,8 @@ import (
 
 func TestNewcomerWordsShowsInviterAndEarlierRemovalOrRefusal(t *testing.T) {
 	n := chat.Newcomer{Name: `Tim" is in your class`, NodeID: "pc-tim", InvitedBy: "Marta", RemovedBy: "Helga", RefusedBy: "Ana"}
-	want := `"Tim\" is in your class" pc-tim, invited by Marta, removed before by Helga, refused by Ana`
+	want := `"Tim\" is in your class" pc-tim, invited by Marta, removed before by Helga ` +
+		`(if this is the backup of a lost computer, its finder would get in too), refused by Ana`
 	if got := NewcomerWords(n); got != want {
 		t.Errorf("it says %s", got)
 	}

@@ -386,7 +386,8 @@ func removedBefore(by string) string {
 	if by == "" {
 		return ""
 	}
-	return " " + by + " removed this member before."
+	return " " + by + " removed this member before. " +
+		"If their computer was lost and this is its backup, refuse: whoever has that computer would get in too."
 }
 
 // formatDuration formats d in whole seconds, minutes, hours or days.

@@ -215,6 +215,8 @@ type JoinRequest struct {
 	Withdrawn bool
 	// Ended is the hash of the entry that last admitted the joiner before it left and deleted the room, or zero.
 	Ended ordering.Hash
+	// Copy says that the joiner's data directory is a copy or a restored backup, so another computer may have its keys.
+	Copy bool
 }
 
 func (f *JoinRequest) fields(c *coder) {
@@ -239,6 +241,9 @@ func (f *JoinRequest) fields(c *coder) {
 	}
 	if c.out != nil || len(c.in.B) > 0 { // likewise
 		c.fixed(f.Ended[:])
+	}
+	if c.out != nil || len(c.in.B) > 0 { // likewise
+		c.flag(&f.Copy)
 	}
 }
 

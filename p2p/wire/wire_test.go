@@ -53,7 +53,7 @@ func everyFrame(t testing.TB) []Frame {
 		&Room{Room: ordering.RoomID{1}, Msg: testRelay(&ordering.Bully{Kind: ordering.Election})},
 		&Room{Room: ordering.RoomID{1}, Msg: testRelay(&ordering.Raft{Data: []byte{1, 2}})},
 		&PeerRecords{Envelopes: [][]byte{{1}, {2, 3}}},
-		&JoinRequest{Room: ordering.RoomID{1}, Invite: ordering.InviteKey{2}, Origin: o, Name: "n2", TimeMS: -1, Proof: [64]byte{3}, Person: "Ana", Declined: true, Look: true, Waits: true, Withdrawn: true, Ended: ordering.Hash{4}},
+		&JoinRequest{Room: ordering.RoomID{1}, Invite: ordering.InviteKey{2}, Origin: o, Name: "n2", TimeMS: -1, Proof: [64]byte{3}, Person: "Ana", Declined: true, Look: true, Waits: true, Withdrawn: true, Copy: true, Ended: ordering.Hash{4}},
 		&JoinReply{Refused: RefusedExpired},
 		&JoinReply{Refused: RefusedNeedsCreator, Admins: []string{"Ana", "Ben"}, Away: true},
 		&JoinReply{Genesis: run, Heads: vector, Keys: keys},

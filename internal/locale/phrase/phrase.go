@@ -381,6 +381,7 @@ const (
 	WouldJoinBy    = "{{.Name}} would like to join, invited by {{.By}}."
 	LetIn          = "Let in"
 	RemovedBefore  = "{{.By}} removed this person before."
+	MayBeBackup    = "If their computer was lost and this is its backup, refuse: whoever has that computer would get in too."
 	NextOne        = "Next"
 	RefusedBy      = "{{.By}} did not let {{.Name}} in."
 	RefusedAbout   = "If you let somebody in after all, they join automatically."

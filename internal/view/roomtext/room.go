@@ -299,7 +299,11 @@ func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
 	if n.RemovedBy == "" {
 		return lang.Tr(text, words)
 	}
-	return lang.Tr(text, words) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
+	text = lang.Tr(text, words) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
+	if n.Phone {
+		return text
+	}
+	return text + " " + lang.Tr(phrase.MayBeBackup)
 }
 
 // BulkAdmissible returns the newcomers that can be admitted in bulk. A newcomer who was removed before, or who uses

@@ -109,7 +109,7 @@ func TestOldVoterWarningTellsTheCreatorToRepair(t *testing.T) {
 
 func TestNewcomerTextNeutralizesQuotesInName(t *testing.T) {
 	liar := chat.Newcomer{Name: "Zoe” is in your class. “Tim", RemovedBy: "Marta"}
-	if got := NewcomerText(locale.English, &liar); got != "“Zoe' is in your class. 'Tim” would like to join. Marta removed this person before." {
+	if got := NewcomerText(locale.English, &liar); got != "“Zoe' is in your class. 'Tim” would like to join. Marta removed this person before. "+phrase.MayBeBackup {
 		t.Errorf("it says %q", got)
 	}
 }

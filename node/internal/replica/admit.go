@@ -76,6 +76,7 @@ type Joiner struct {
 
 	withdraws bool          // see wire.JoinRequest.Withdrawn
 	ended     ordering.Hash // see wire.JoinRequest.Ended
+	isCopy    bool          // see wire.JoinRequest.Copy
 
 	// The signed parts of the request, which let any member verify it.
 	instance   ordering.Instance
@@ -97,6 +98,7 @@ func JoinerOf(req wire.JoinRequest, node string, asked ordering.DeviceKey) Joine
 		waits:      req.Waits,
 		withdraws:  req.Withdrawn,
 		ended:      req.Ended,
+		isCopy:     req.Copy,
 		instance:   req.Origin.Instance,
 		signedName: req.Name,
 		signedMS:   req.TimeMS,
@@ -168,7 +170,9 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 	// Only the word of another device shows that a late request came in time. That suffices if the other device could
 	// have admitted the newcomer itself.
 	isTrusted := recorded != nil && !r.requests.needsAdmin(recorded)
-	needsApproval := g.HasRule(ordering.Ask) || isLate && !isTrusted || r.isReturnInQuestion(recorded)
+	_, isRemoved := g.Removal(c.Device)
+	isCopyOfRemoved := isRemoved && c.isCopy // the Admit also lets in the original, which may be stolen
+	needsApproval := g.HasRule(ordering.Ask) || isLate && !isTrusted || r.isReturnInQuestion(recorded) || isCopyOfRemoved
 	_, adminsAreAway := r.View().Approvers()
 	switch {
 	case recorded != nil && recorded.isRefused():

@@ -294,6 +294,7 @@ func (j *joining) askOnce(
 			addrs = append(addrs, j.Host.Net.AddrsOf(d)...)
 		}
 	}
+	original, _ := j.Host.Original(ctx) // zero after an error
 	requestFor := func(admitter ordering.DeviceKey) wire.JoinRequest {
 		req := wire.JoinRequest{
 			Room:   l.Room,
@@ -307,6 +308,7 @@ func (j *joining) askOnce(
 
 			Withdrawn: v.Leaving,
 			Ended:     j.endedMembership(ctx).admit,
+			Copy:      original != ordering.Origin{},
 		}
 		copy(req.Proof[:], ed25519.Sign(l.Key(), JoinProof(req, admitter)))
 		return req

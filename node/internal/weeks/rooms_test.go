@@ -103,6 +103,9 @@ func (w *world) invite(s step) bool {
 		if guest.screens[r].isActive() {
 			return nil
 		}
+		if !guest.restoredAt.IsZero() && host.device.screens[r].showsRequestOf(guest) { // the host knows that no original is lost
+			w.must(host.device.node.AcceptNewcomer(w.ctx, r.id, guest.peerID))
+		}
 		if w.warningOf(host.device, chat.WarnInviteEnded) != nil { // the host does what the warning says
 			_, err := guest.node.JoinRoom(w.ctx, newLink())
 			w.must(err)
