@@ -75,6 +75,13 @@ func TestBlockedConversationSaysThatTheLastMessageIsHeldBack(t *testing.T) {
 	}
 }
 
+func TestRecordedRequestIsSaidToHaveArrived(t *testing.T) {
+	r := chat.Room{State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters, Recorded: true}}
+	if got := ClosedText(locale.English, &r); got != phrase.WaitRecorded {
+		t.Errorf("the text is %q", got)
+	}
+}
+
 func TestLeaveTextWarnsSoleAdminEvenWithLinkedDevice(t *testing.T) {
 	room := chat.Room{State: chat.Joined, Members: 2, Rules: []chat.Rule{chat.RuleAsk}}
 	members := []chat.Member{{PeerID: "desk", Self: true, Admin: 1}, {PeerID: "laptop", LinkedTo: "desk", Admin: 2}, {PeerID: "bob"}}
