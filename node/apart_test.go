@@ -272,6 +272,38 @@ func TestLeaverHandsOverAFileWhoseOnlyCarrierHasLeft(t *testing.T) {
 	})
 }
 
+func TestLeaverHandsOverAFileThatItsCarrierHasDropped(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		var id string
+		bob.workAlone(func() { id = bob.sends("bye.bin", video, "").ID })
+		meetBriefly(bob, cid)
+		cid.workAlone(func() {
+			cid.wantStored([]string{id}, true)
+			cid.limitsFiles(chat.FileLimits{Carry: chat.CarryNothing})
+		})
+		bob.workAlone(func() { bob.leaveAndDelete(lobby) })
+		meetBriefly(bob, cid)
+		switchOn(ana, bob)
+		time.Sleep(meetingTime)
+		ana.receives(id, video)
+		bob.until("the room is deleted", func() bool { return bob.rooms.RoomCount() == 0 })
+	})
+}
+
+func TestRoomWhoseFilesAConnectedMemberHasIsDeletedAtOnce(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		bob := acquainted(t, "Ana", "Bob")[1]
+		bob.sends("note.txt", []byte("a small file"), "")
+		time.Sleep(meetingTime)
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		bob.succeeds(bob.DeleteRoom(t.Context(), lobby, false))
+	})
+}
+
 func TestLeaverHandsOverAFileWhoseSenderHasLeft(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

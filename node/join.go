@@ -202,6 +202,9 @@ func (n *Node) leave(r *replica.Room) error {
 		}
 	}
 	n.endRules(ctx, r, leaving)
+	if inside {
+		n.cache.Deliveries.BeginHandOver(ctx, r)
+	}
 	err := r.Resign(ctx)
 	n.membersChanged()
 	if err == nil && inside {

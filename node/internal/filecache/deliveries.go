@@ -45,6 +45,8 @@ type Deliveries struct {
 	since   time.Time // when this data directory began to record holders
 	mailed  sync.Map  // by room and mailbox: the set of files that the mailbox has reported as complete
 
+	handOvers handOvers
+
 	isDeleted func(context.Context, *replica.Room, *storage.Row) bool // see [Cache.IsDeleted]
 
 	arrivals atomic.Uint64 // see [Cache.Arrivals]

@@ -25,7 +25,12 @@ const ArrivedCall = "file-arrived"
 func (ds *Deliveries) askPeer(ctx context.Context, d ordering.DeviceKey, f roomFile) (bool, error) {
 	if r := ds.rooms.Room(f.room); r != nil && r.View().Former(ds.host.Device) {
 		reply, err := ds.host.Net.Mail(ctx, d, wire.MailRequest{Call: ArrivedCall, Room: f.room, Data: f.file[:]})
-		return bytes.Equal(reply.Data, f.file[:]), err
+		hasArrived := bytes.Equal(reply.Data, f.file[:])
+		if hasArrived {
+			ds.handOvers.confirm(f.room, heldCopy{f.file, d})
+			ds.recheckFarewell(f.room)
+		}
+		return hasArrived, err
 	}
 	held, err := askCopy(ctx, ds.host, f.room, d, f.file)
 	return held != noCopy, err
@@ -44,8 +49,8 @@ func (c *Cache) ServeArrived(d ordering.DeviceKey, req wire.MailRequest) wire.Ma
 	return wire.MailReply{Data: req.Data}
 }
 
-// Owes reports whether this device has a recent file that another person could still get, and that no member is known to
-// have. The sender's copy of a carried file does not count. Only the files count that this device has sent or must hand over.
+// Owes reports whether this device has a recent file that another person could still get, and that no member has confirmed
+// during the departure. The sender's copy of a carried file does not count. Only the files count that this device has sent or must hand over.
 // Owes reports true until [Cache.Resume] has listed the files.
 func (ds *Deliveries) Owes(r *replica.Room) bool {
 	if !ds.resumed.Load() {
@@ -58,6 +63,7 @@ func (ds *Deliveries) Owes(r *replica.Room) bool {
 		return false
 	}
 	ds.trackOrphans(ctx, r)
+	ds.probeForHandOver(ctx, r)
 	return slices.ContainsFunc(ds.sentIn(r.ID), func(f sentFile) bool {
 		sender := f.entry.Origin.Device
 		if sender != ds.host.Device && !ds.mustHandOver(ctx, v, f) || ds.host.Since(f.written) >= DeliveryPeriod {
@@ -67,8 +73,10 @@ func (ds *Deliveries) Owes(r *replica.Room) bool {
 			isCarriedFrom := d == sender && ds.store.Carried(f.id)
 			return v.Member[d] && isOfOtherPerson(d) && !isCarriedFrom
 		}
-		to := ds.deliveryOf(ctx, v, f)
-		isDelivered := to.Mailed || slices.ContainsFunc(to.Holders, isRecipient)
+		hasCopy := func(d ordering.DeviceKey) bool {
+			return isRecipient(d) && ds.handOvers.isConfirmed(r.ID, heldCopy{f.id, d})
+		}
+		isDelivered := ds.deliveryOf(ctx, v, f).Mailed || slices.ContainsFunc(members, hasCopy)
 		return !isDelivered && slices.ContainsFunc(members, isRecipient) && ds.isOnOffer(ctx, r.ID, f)
 	})
 }

@@ -110,7 +110,11 @@ func (ds *Deliveries) requested(r *replica.Room, d ordering.DeviceKey, id files.
 func (ds *Deliveries) probe(ctx context.Context, r *replica.Room, d ordering.DeviceKey, id files.ID, retry bool) {
 	v := r.View()
 	isOver := v.Meta.State == roomview.StateLeft && v.Meta.Reason != roomview.ReasonUntold
-	if v.Keeps(d) && !isOver && !slices.Contains(ds.holders.of(ctx, id), d) {
+	isKnown := slices.Contains(ds.holders.of(ctx, id), d)
+	if v.Former(ds.host.Device) && v.Member[d] {
+		isKnown = ds.handOvers.isConfirmed(r.ID, heldCopy{id, d})
+	}
+	if v.Keeps(d) && !isOver && !isKnown {
 		ds.prober.schedule(d, roomFile{r.ID, id}, retry)
 	}
 }
