@@ -69,6 +69,8 @@ arrived. In a script, it never asks.`,
 		case isAlone:
 			env.Tell(fmt.Sprintf("You have left %s. No other member is online.", was.Name),
 				"The members learn of it through the next member or mailbox that this node reaches.")
+		case was.State == chat.Joining:
+			env.Tell(fmt.Sprintf("You are no longer joining %s.", was.Name), "")
 		case hasConsequences: // the warning alone could be taken for a refusal
 			env.Tell(fmt.Sprintf("You have left %s.", was.Name), "")
 		}

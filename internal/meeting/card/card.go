@@ -348,7 +348,7 @@ var (
 		"This message is not a poll, a list or minutes.").WithHint(
 		"`tertulia cards` shows the polls, lists and minutes.")
 	ErrLate = chat.Errorf(chat.CodeExpired,
-		"The poll no longer accepts votes. Your last vote arrived too late, and does not count.")
+		"The poll no longer accepts votes. This vote came too late, and does not count.")
 	ErrClosed = chat.Errorf(chat.CodeExpired, "This poll, vote or list is already closed.")
 
 	errNotChair = chat.Errorf(chat.CodeForbidden,
