@@ -294,6 +294,7 @@ func TestAMemberWhoWasAwayFollowsThroughAnotherFollowerAndLosesNothing(t *testin
 			t.Errorf("%d messages stay unread", unread)
 		}
 		dee.untilOffers(1)
+		time.Sleep(meetingTime) // the offer can arrive before the message that announces it
 		dee.readAll()
 		dee.follows()
 		dee.untilSays("anybody?", "news")

@@ -26,8 +26,8 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 so export it first if you need it. Its data stays on the disk unless you add --delete.
 
 In a terminal, the command asks first if you are the only administrator, if phones are
-connected through this node, or if the room is a request for a direct conversation that has not
-arrived. In a script, it never asks.`,
+connected through this node, if the room is a request for a direct conversation that has not
+arrived, or if a block holds back something that you sent. In a script, it never asks.`,
 	}
 	cmd.Flags().BoolVar(&erase, "delete", false, "also delete the room's messages and files from this node")
 	cmd.Flags().BoolVar(&sure, "yes", false, "do not ask for confirmation in a terminal")
@@ -54,8 +54,14 @@ arrived. In a script, it never asks.`,
 			warnLastAdmin(env, &was, asks)
 		}
 		view, _ := c.View(ctx) // a missing warning must not prevent leaving
-		warnUndelivered(env, &view, room)
-		hasConsequences := lastAdmin || servesPhones || roomtext.IsUndeliveredRequest(&was)
+		isHeld := roomtext.IsHeldByBlock(&was)
+		if isHeld {
+			env.Tell(fmt.Sprintf("Your last message, edit or deletion has not reached %s, and may never arrive after you leave.", was.Name),
+				"The block holds it back. To pass it on, first unblock them: tertulia members unblock PERSON")
+		} else {
+			warnUndelivered(env, &view, room)
+		}
+		hasConsequences := lastAdmin || servesPhones || isHeld || roomtext.IsUndeliveredRequest(&was)
 		if asks && hasConsequences {
 			if err := confirmLeaving(ctx, env); err != nil {
 				return err
@@ -64,14 +70,15 @@ arrived. In a script, it never asks.`,
 		if err := c.LeaveRoom(ctx, room); err != nil {
 			return err
 		}
-		isAlone := was.State == chat.Joined && was.Members > 1 && was.Online == 1
+		isBlocked := was.Waiting.Reason == chat.WaitBlocked // the other person is not told
+		isAlone := was.State == chat.Joined && was.Members > 1 && was.Online == 1 && !isBlocked
 		switch {
 		case isAlone:
 			env.Tell(fmt.Sprintf("You have left %s. No other member is online.", was.Name),
 				"The members learn of it through the next member or mailbox that this node reaches.")
 		case was.State == chat.Joining:
 			env.Tell(fmt.Sprintf("You are no longer joining %s.", was.Name), "")
-		case hasConsequences: // the warning alone could be taken for a refusal
+		case hasConsequences, isBlocked: // the warning alone could be taken for a refusal
 			env.Tell(fmt.Sprintf("You have left %s.", was.Name), "")
 		}
 		if !erase || was.State == chat.Archived {

@@ -229,8 +229,8 @@ const refusalRule = "After a refusal, requests are ignored for a week."
 
 // RoomWaiting is like [Waiting], but also uses the room's mailboxes and last message for a more precise text.
 func RoomWaiting(r *chat.Room) string {
-	if r.Waiting.Reason == chat.WaitBlocked && isHeldBack(r.Last) {
-		return "Your last message is not delivered while the block lasts. " + Waiting(r.ID, r.Waiting)
+	if r.Waiting.Reason == chat.WaitBlocked && (r.UndeliveredChange || isHeldBack(r.Last)) {
+		return "Your last message, edit or deletion is not delivered while the block lasts. " + Waiting(r.ID, r.Waiting)
 	}
 	if r.Waiting.Reason != chat.WaitConsent {
 		return Waiting(r.ID, r.Waiting)

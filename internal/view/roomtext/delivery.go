@@ -67,6 +67,11 @@ func awaitsDelivery(r *chat.Room) bool {
 	return MayWrite(r) && (waitsForOthers(r) || uploadWaits(r))
 }
 
+// IsHeldByBlock reports whether the user has blocked the other person of r, who lacks a message or a change of the user.
+func IsHeldByBlock(r *chat.Room) bool {
+	return r.Waiting.Reason == chat.WaitBlocked && lastUndelivered(r)
+}
+
 // isRequestToStranger reports whether r is a request to a person with whom the user no longer shares a room.
 func isRequestToStranger(r *chat.Room) bool {
 	return r.Waiting.Reason == chat.WaitConsent && r.Waiting.Removed

@@ -35,6 +35,9 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 		return lang.Tr(phrase.DeleteArchiveSure, room)
 	case len(r.Continues) > 0 && r.State == chat.Joining:
 		return lang.Tr(phrase.LeaveFollowing)
+	case IsHeldByBlock(r):
+		held := lang.Tr(phrase.LeaveBlocked, locale.Args{"Name": markup.VisibleLine(r.Name)})
+		return lang.Tr(phrase.RemoveRoomSure, room) + " " + held
 	case !MayWrite(r):
 		return lang.Tr(phrase.RemoveRoomSure, room)
 	case len(chat.ByPerson(members)) == 1 && r.Kind != chat.Direct && len(r.Continues) == 0:
@@ -120,7 +123,7 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 		text = phrase.DeviceGone
 	case text == phrase.WaitRemoved && len(r.Waiting.Members) > 0:
 		text = phrase.WaitRemovedBy
-	case text == phrase.WaitBlocked && isUndelivered(r.Last):
+	case IsHeldByBlock(r):
 		text = phrase.WaitUnblocking
 	case awaitsLinkedDevice(r):
 		text = phrase.WaitLinked

@@ -69,9 +69,16 @@ func TestBlockedConversationSaysThatTheLastMessageIsHeldBack(t *testing.T) {
 	r := chat.Room{State: chat.Joined, Kind: chat.Direct, Waiting: chat.Waiting{Reason: chat.WaitBlocked, Members: []string{"Bob"}}}
 	for received, isHeld := range map[int]bool{1: true, 2: false} {
 		r.Last = &chat.Message{Kind: chat.KindText, Mine: true, Received: received}
-		if got := ClosedText(locale.English, &r); strings.Contains(got, "not delivered") != isHeld {
+		if got := ClosedText(locale.English, &r); strings.Contains(got, "does not reach") != isHeld {
 			t.Errorf("with %d copies, the text is %q", received, got)
 		}
+	}
+	r.Last.Received, r.UndeliveredChange = 2, true
+	if got := ClosedText(locale.English, &r); !strings.Contains(got, "deletion does not reach") {
+		t.Errorf("with an undelivered deletion, the text is %q", got)
+	}
+	if got := LeaveText(locale.English, &r, nil); !strings.Contains(got, "never arrive") {
+		t.Errorf("removing the conversation is confirmed with %q", got)
 	}
 }
 
