@@ -208,6 +208,7 @@ type Card struct {
 	// Before closing it, a node collects outstanding moves from members and mailboxes.
 	Overdue          bool
 	AwaitedMailboxes []string // the names of the mailboxes that this node must reach before it closes an overdue card
+	AwaitedMembers   []string // the absent members whose votes this node waits for before it closes an overdue card
 	// Abandoned reports that no remaining member can close the card: its author has left, and the room has no
 	// administrator. The card stays open unless its author returns.
 	Abandoned bool

@@ -91,7 +91,9 @@ func TestATimedCloseWaitsForAnAbsentMemberWhoMayHaveVoted(t *testing.T) {
 			meetBriefly(bob, di)
 			di.workAlone(func() { di.succeeds(di.move(id, chat.Move{Do: chat.DoVote, Choices: []int{2}})) })
 			time.Sleep(2 * time.Hour)
-			meetBriefly(ana, bob)
+			switchOn(ana, bob)
+			ana.untilCard(id, "it names the absent members", func(c chat.Card) bool { return len(c.AwaitedMembers) == 2 })
+			switchOff(ana, bob)
 			votes := 0
 			if returns {
 				meetBriefly(ana, di)

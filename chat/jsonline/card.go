@@ -46,6 +46,7 @@ type Card struct {
 
 	Overdue          bool     `json:"overdue,omitempty"`
 	AwaitedMailboxes []string `json:"awaited_mailboxes,omitempty"`
+	AwaitedMembers   []string `json:"awaited_members,omitempty"`
 	Abandoned        bool     `json:"abandoned,omitempty"`
 
 	Chair      bool   `json:"chair,omitempty"`
@@ -99,6 +100,7 @@ func CardOf(c *chat.Card, room string) Card {
 		State:            string(c.State),
 		Overdue:          c.Overdue,
 		AwaitedMailboxes: c.AwaitedMailboxes,
+		AwaitedMembers:   c.AwaitedMembers,
 		Abandoned:        c.Abandoned,
 		ClosedAt:         timeOrNone(c.ClosedAt),
 	}

@@ -15162,6 +15162,8 @@ type Card struct {
 	Overdue bool `protobuf:"varint,20,opt,name=overdue,proto3" json:"overdue,omitempty"`
 	// The names of the mailboxes that this node must reach before it closes an overdue card.
 	AwaitedMailboxes []string `protobuf:"bytes,21,rep,name=awaited_mailboxes,json=awaitedMailboxes,proto3" json:"awaited_mailboxes,omitempty"`
+	// The absent members whose votes this node waits for before it closes an overdue card.
+	AwaitedMembers []string `protobuf:"bytes,34,rep,name=awaited_members,json=awaitedMembers,proto3" json:"awaited_members,omitempty"`
 	// No remaining member can close it: its author has left, and the room has no administrator.
 	Abandoned bool `protobuf:"varint,31,opt,name=abandoned,proto3" json:"abandoned,omitempty"`
 	// The reader may close it.
@@ -15328,6 +15330,13 @@ func (x *Card) GetOverdue() bool {
 func (x *Card) GetAwaitedMailboxes() []string {
 	if x != nil {
 		return x.AwaitedMailboxes
+	}
+	return nil
+}
+
+func (x *Card) GetAwaitedMembers() []string {
+	if x != nil {
+		return x.AwaitedMembers
 	}
 	return nil
 }
@@ -18303,7 +18312,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bseconder\x18\f \x01(\tR\bseconder\x12\x14\n" +
 	"\x05seats\x18\r \x01(\x03R\x05seats\x12\x1a\n" +
 	"\bmajority\x18\x0e \x01(\tR\bmajority\x12\x18\n" +
-	"\areplace\x18\x0f \x01(\bR\areplace\"\xbd\a\n" +
+	"\areplace\x18\x0f \x01(\bR\areplace\"\xe6\a\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -18323,7 +18332,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05state\x18\v \x01(\tR\x05state\x12\x14\n" +
 	"\x05index\x18\f \x01(\x04R\x05index\x12\x18\n" +
 	"\aoverdue\x18\x14 \x01(\bR\aoverdue\x12+\n" +
-	"\x11awaited_mailboxes\x18\x15 \x03(\tR\x10awaitedMailboxes\x12\x1c\n" +
+	"\x11awaited_mailboxes\x18\x15 \x03(\tR\x10awaitedMailboxes\x12'\n" +
+	"\x0fawaited_members\x18\" \x03(\tR\x0eawaitedMembers\x12\x1c\n" +
 	"\tabandoned\x18\x1f \x01(\bR\tabandoned\x12\x14\n" +
 	"\x05chair\x18\r \x01(\bR\x05chair\x12\x16\n" +
 	"\x06barred\x18\x0e \x01(\bR\x06barred\x12\x12\n" +

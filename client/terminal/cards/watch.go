@@ -193,7 +193,9 @@ func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 	}
 	if was.items != nil {
 		newlyAbandoned := c.Abandoned && !k.line.Abandoned && c.Type != chat.CardMinutes
-		overdueChanged := c.Overdue && (!k.line.Overdue || !slices.Equal(c.AwaitedMailboxes, k.line.AwaitedMailboxes))
+		awaitsSame := slices.Equal(c.AwaitedMailboxes, k.line.AwaitedMailboxes) &&
+			slices.Equal(c.AwaitedMembers, k.line.AwaitedMembers)
+		overdueChanged := c.Overdue && (!k.line.Overdue || !awaitsSame)
 		hasNewLateVotes := c.LateVoters > k.lateVoters && !c.Late && k.line.Closed
 		if newlyAbandoned || overdueChanged || hasNewLateVotes {
 			return append([]string{head(c, v, w.name(c.ID))}, notes(v)...)

@@ -24,6 +24,9 @@ func drawOverdue(v *View, c *chat.Card, r Reader) {
 	}
 	if len(c.AwaitedMailboxes) == 0 {
 		v.Notes = append(v.Notes, collectingNote(c, r))
+		if len(c.AwaitedMembers) > 0 {
+			v.Notes = append(v.Notes, r.tr(phrase.CardAwaitsMembers, locale.Args{"Names": r.Lang.Names(c.AwaitedMembers)}))
+		}
 		return
 	}
 	names := markup.VisibleLine(strings.Join(c.AwaitedMailboxes, ", "))

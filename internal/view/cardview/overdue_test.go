@@ -21,3 +21,10 @@ func TestAnOverduePollOffersNoVoteAndNamesTheMailboxThatItAwaits(t *testing.T) {
 		t.Errorf("the chair is offered %+v", v.Actions)
 	}
 }
+
+func TestAnOverduePollNamesTheAbsentMembersThatItAwaits(t *testing.T) {
+	c := chat.Card{CardSpec: chat.CardSpec{Type: chat.CardPoll, Until: time.Unix(1, 0)}, Overdue: true, AwaitedMembers: []string{"Timo"}}
+	if v := Of(&c, Reader{Now: time.Unix(9, 0), Plays: true}); !strings.Contains(strings.Join(v.Notes, " "), "Timo") {
+		t.Errorf("the notes are %q", v.Notes)
+	}
+}

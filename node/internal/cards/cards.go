@@ -133,7 +133,7 @@ func (k *Manager) cardsOf(ctx context.Context, r *replica.Room, q chat.CardQuery
 			c.Abandoned = b.isAbandoned(r.View())
 			c.Overdue = !c.Closed && !c.Until.IsZero() && !k.host.Now().Before(c.Until)
 			if o := t.overdue[c.ID]; o != nil && c.Overdue {
-				c.AwaitedMailboxes = o.mailboxes
+				c.AwaitedMailboxes, c.AwaitedMembers = o.mailboxes, o.members
 			}
 			list = append(list, c)
 		}

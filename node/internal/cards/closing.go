@@ -199,10 +199,11 @@ func (k *Manager) findPendingWork(ctx context.Context, t *roomCards, work *pendi
 type overdue struct {
 	collection *collection // nil unless this node has begun to close the card
 	mailboxes  []string    // names of the mailboxes that delay the close
+	members    []string    // names of the absent members that delay the close
 }
 
 // closeOverdue drafts the closing move of an overdue card, if this node may close the card and has fetched
-// its peers' moves. It notifies readers when the card becomes overdue or the awaited mailboxes change.
+// its peers' moves. It notifies readers when the card becomes overdue or the awaited mailboxes or members change.
 func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work *pendingWork) (*overdue, error) {
 	id, v := b.message.ID.String(), t.room.View()
 	before, now := t.overdue[id], new(overdue)
@@ -234,7 +235,7 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 		if err != nil {
 			return nil, err
 		}
-		now.mailboxes = now.collection.awaitedMailboxes(v)
+		now.mailboxes, now.members = now.collection.awaitedMailboxes(v), now.collection.awaitedMembers
 		if !again.IsZero() {
 			work.at(again)
 			break
@@ -252,7 +253,7 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 			ClientID: clientid.Close.ID(id),
 		})
 	}
-	if before == nil || !slices.Equal(before.mailboxes, now.mailboxes) {
+	if before == nil || !slices.Equal(before.mailboxes, now.mailboxes) || !slices.Equal(before.members, now.members) {
 		k.host.Notify(chat.Changes{Rooms: map[string]string{v.Room.ID: hex.EncodeToString(b.message.Place())}})
 	}
 	return now, nil

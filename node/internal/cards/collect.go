@@ -40,6 +40,8 @@ type collection struct {
 	graceUntil time.Time                        // deadline for disconnected members to connect
 	asked      map[ordering.DeviceKey]time.Time // when each peer was first asked
 	collected  map[ordering.DeviceKey]bool      // peers whose entries have all been fetched
+
+	awaitedMembers []string // the names of the absent members that the last call of advance waited for
 }
 
 // newCollection starts collecting moves for a card that this node was to close at due. started is the node's start time.
@@ -82,15 +84,26 @@ func (c *collection) advance(ctx context.Context, r *replica.Room, b *board, off
 	}
 	absent := len(v.Member) - 1 - v.MembersAmong(v.Connected)
 	mayAnswerSoon := func(d ordering.DeviceKey) bool { return !c.collected[d] && now.Sub(c.asked[d]) < time.Second }
+	c.awaitedMembers = nil
 	switch {
 	case slices.ContainsFunc(pending, mayAnswerSoon):
 		return now.Add(fetchPoll), err
 	case len(caughtUp) < len(pending), len(c.awaitedMailboxes(v)) > 0, absent > 0 && now.Before(c.graceUntil):
 		return now.Add(awayPoll), err
 	case c.isAlone(r), c.awaitsAbsentVoters(v, b, now):
+		c.awaitedMembers = titlesOf(v, c.unheardMembers(v))
 		return now.Add(alonePoll), err
 	}
 	return time.Time{}, err
+}
+
+// titlesOf returns the sorted names of the people who own the devices.
+func titlesOf(v *roomview.View, devices []ordering.DeviceKey) (titles []string) {
+	for _, d := range devices {
+		titles = append(titles, v.TitleOf(d))
+	}
+	slices.Sort(titles)
+	return slices.Compact(titles)
 }
 
 // isAlone reports whether the room has other people, of whom some may have moves, and neither their computers nor a mailbox
