@@ -1,6 +1,7 @@
 package node
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -118,6 +119,7 @@ func TestGuestThatWasAdmittedAfterWithdrawingLeavesThroughAnUnnamedMember(t *tes
 		ana.stop()
 		cid := asksThrough(t, "Cid", bob, link)
 		bob.stop()
+		cid.succeeds(cid.SetUsername(t.Context(), "Cid"))
 		cid.succeeds(cid.LeaveRoom(t.Context(), lobby))
 		cid.stop()
 		switchOn(ana, bob)
@@ -127,8 +129,22 @@ func TestGuestThatWasAdmittedAfterWithdrawingLeavesThroughAnUnnamedMember(t *tes
 		switchOff(ana, bob)
 
 		switchOn(cid, bob)
-		time.Sleep(meetingTime)
+		for range meetingTime / time.Second {
+			time.Sleep(time.Second)
+			if online := bob.state(lobby).Online; online != 1 {
+				t.Fatalf("%d members are online", online)
+			}
+		}
 		bob.wantMembers(2)
+		var kinds []chat.Kind
+		for _, m := range must(bob.Page(t.Context(), chat.PageQuery{Room: lobby}))(t).Messages {
+			if m.Sender == "Cid" {
+				kinds = append(kinds, m.Kind)
+			}
+		}
+		if !slices.Equal(kinds, []chat.Kind{chat.KindLeft}) {
+			t.Errorf("the guest has the lines %v", kinds)
+		}
 	})
 }
 

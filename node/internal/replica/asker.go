@@ -78,6 +78,9 @@ func (j *joining) announceJoined() {
 		return
 	}
 	j.saveAsker(nil)
+	if j.outbox.hasWithdrawn() {
+		return
+	}
 	if own, _ := j.People.Profile(); who.Person != own.Person && !j.Knows(who.Key) {
 		id := ownJoinedID(j.People, who.Name)
 		j.outbox.Enqueue(j.outbox.StampedEntry(who.Key, ordering.LineJoined, id, ordering.Payload{Name: who.Name}))

@@ -126,6 +126,18 @@ func (w *lateWithdrawals) note(c Joiner) {
 	(*w)[c.Device] = time.Now()
 }
 
+// unannounced returns the members that have withdrawn, and have not announced their owner since. A device does that if its user
+// enters the invite again.
+func (w *lateWithdrawals) unannounced(v *roomview.View) (devices []ordering.DeviceKey) {
+	for d := range *w {
+		if v.Member[d] && w.has(d) && len(v.Authors[d]) == 0 {
+			devices = append(devices, d)
+		}
+	}
+	slices.SortFunc(devices, ordering.DeviceKey.Compare)
+	return devices
+}
+
 func (w *lateWithdrawals) has(d ordering.DeviceKey) bool {
 	at, found := (*w)[d]
 	return found && time.Since(at) < withdrawalLasts

@@ -35,6 +35,7 @@ type outbox struct {
 	View    func() *roomview.View
 	keys    *keys
 	lines   *lines
+	leaving *pendingLeave
 
 	queued  []*PendingEntry
 	waits   []func(error)     // called with the result of the next commit

@@ -120,6 +120,7 @@ func (r *Room) CancelPendingLeave(ctx context.Context) error {
 	}
 	return r.calls.do(ctx, func() error {
 		defer r.views.publish()
+		defer r.outbox.AnnounceSelf() // a device that had withdrawn has not done that yet
 		return r.leaving.cancel(ctx)
 	})
 }

@@ -199,6 +199,7 @@ func (r *Room) buildComponents() {
 		onMarks:  r.notifyMarks,
 		Book:     receipts.NewBook(),
 	}
+	r.leaving = &pendingLeave{ID: r.ID, store: r.Host.Store}
 	r.outbox = &outbox{
 		ID:      r.ID,
 		Host:    r.Host,
@@ -210,6 +211,7 @@ func (r *Room) buildComponents() {
 		View:    r.View,
 		keys:    r.keys,
 		lines:   r.lines,
+		leaving: r.leaving,
 	}
 	r.requests = &requests{
 		ID:       r.ID,
@@ -233,7 +235,6 @@ func (r *Room) buildComponents() {
 		keys:     r.keys,
 	}
 	r.strangers.onRemovedPeer = r.transfers.fetchLeftBehind
-	r.leaving = &pendingLeave{ID: r.ID, store: r.Host.Store}
 	r.orphans = &orphans{
 		ID:        r.ID,
 		Host:      r.Host,

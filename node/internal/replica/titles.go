@@ -28,6 +28,9 @@ func (o *outbox) AnnounceSelf() {
 	if !ok || o.state.meta.State != string(chat.Joined) || !o.state.core.Graph().IsMember(o.Host.Device) {
 		return
 	}
+	if o.hasWithdrawn() {
+		return
+	}
 	known := o.lines.Authors[o.Host.Device]
 	i := o.lines.Authors.Find(o.Host.Device, own.Person)
 	switch {
@@ -83,12 +86,25 @@ func isNewer(rename *storage.Row, version int64) bool {
 	return versionIn(rename.ClientID) == 0 && rename.WallMS > version
 }
 
+// hasWithdrawn reports whether this device is in a group only because it was admitted after its user had cancelled the request.
+func (o *outbox) hasWithdrawn() bool {
+	v := o.View()
+	if v == nil || v.Private() || o.People.Linked.LeftElsewhere(o.ID) {
+		return false
+	}
+	return o.leaving.isHidden() && len(v.Authors[o.Host.Device]) == 0
+}
+
 // leftLines returns a "left" line for each person who writes from this device.
 func (o *outbox) leftLines() (says []*PendingEntry) {
 	if o.People.Linked.LeftElsewhere(o.ID) { // a linked device already wrote the lines
 		return nil
 	}
-	for _, a := range o.View().Authors[o.Host.Device] {
+	authors := o.View().Authors[o.Host.Device]
+	if own, ok := o.People.Profile(); ok && o.hasWithdrawn() { // the line tells the administrator why nobody came
+		authors = []storage.Author{{Person: own.Person, Name: own.Name}}
+	}
+	for _, a := range authors {
 		if key, ok := o.People.KeyOf(a.Person); ok {
 			left := o.StampedEntry(key, ordering.LineLeft, uuid.NewString(), ordering.Payload{Name: a.Name})
 			says = append(says, left)

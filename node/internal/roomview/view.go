@@ -126,7 +126,7 @@ type View struct {
 	// LeftBehind has the devices that those successors leave behind.
 	LeftBehind map[ordering.DeviceKey]bool
 
-	// SaidGone has the members that say that they have left or were removed, while the graph lacks that entry. They
+	// SaidGone has the members that say that they have left, withdrawn or were removed, while the graph lacks that entry. They
 	// receive nothing, and are not shown as online.
 	SaidGone []ordering.DeviceKey
 	// RemovedPeers are the connected devices that were removed, and still share the room.
