@@ -47,7 +47,10 @@ func (n *Node) serveOffer(ctx context.Context, d ordering.DeviceKey, req wire.Ma
 	if r == nil || n.host.Mailbox {
 		return wire.MailReply{}
 	}
-	if v := r.View(); v.Private() || v.IsLeft() || !v.Member[d] || v.HasLeftBehind(d) {
+	v := r.View()
+	isOpenGroup := !v.Private() && !v.IsLeft()
+	isFromMember := v.Member[d] && !v.HasLeftBehind(d)
+	if !isOpenGroup || !isFromMember {
 		return wire.MailReply{}
 	}
 	if err := r.TakePassedOffer(ctx, req.Data); err != nil && ctx.Err() == nil {

@@ -172,7 +172,9 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 	isTrusted := recorded != nil && !r.requests.needsAdmin(recorded)
 	_, isRemoved := g.Removal(c.Device)
 	isCopyOfRemoved := isRemoved && c.isCopy // the Admit also lets in the original, which may be stolen
-	needsApproval := g.HasRule(ordering.Ask) || isLate && !isTrusted || r.isReturnInQuestion(recorded) || isCopyOfRemoved
+	isDoubtfulReturn := isCopyOfRemoved || r.isReturnInQuestion(recorded)
+	isDoubtfullyLate := isLate && !isTrusted
+	needsApproval := g.HasRule(ordering.Ask) || isDoubtfullyLate || isDoubtfulReturn
 	_, adminsAreAway := r.View().Approvers()
 	switch {
 	case recorded != nil && recorded.isRefused():

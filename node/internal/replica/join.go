@@ -294,7 +294,8 @@ func (j *joining) askOnce(
 			addrs = append(addrs, j.Host.Net.AddrsOf(d)...)
 		}
 	}
-	original, _ := j.Host.Original(ctx) // zero after an error
+	original, unknown := j.Host.Original(ctx)
+	mayBeCopy := original != ordering.Origin{} || unknown != nil
 	requestFor := func(admitter ordering.DeviceKey) wire.JoinRequest {
 		req := wire.JoinRequest{
 			Room:   l.Room,
@@ -308,7 +309,7 @@ func (j *joining) askOnce(
 
 			Withdrawn: v.Leaving,
 			Ended:     j.endedMembership(ctx).admit,
-			Copy:      original != ordering.Origin{},
+			Copy:      mayBeCopy,
 		}
 		copy(req.Proof[:], ed25519.Sign(l.Key(), JoinProof(req, admitter)))
 		return req
