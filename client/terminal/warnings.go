@@ -138,8 +138,8 @@ func trustWarning(w chat.Warning) (message, hint string) {
 		return message, hint
 	case chat.WarnStray:
 		message = fmt.Sprintf(
-			"A computer that lacked the latest news has let in %s: the invite was used up or revoked, an approval was "+
-				"needed or was refused elsewhere, or that computer had been removed. "+
+			"One computer has let in %s, although on another the invite was used up or revoked, an approval was "+
+				"required or refused, or the first computer was removed. "+
 				"This may be a stranger, or a removed person using another computer.", people)
 		hint = "Find out who this person is. " +
 			"Then remove the member (tertulia members remove), or compare codes (tertulia members verify)."
@@ -163,7 +163,7 @@ func trustWarning(w chat.Warning) (message, hint string) {
 		hint = "Send them a new invite (tertulia invite), or have an administrator remove them (tertulia members remove)."
 		return message, hint
 	case chat.WarnLateRefusal:
-		message = fmt.Sprintf("You refused the request of %s, but had already accepted it on another computer, "+
+		message = fmt.Sprintf("You refused the request of %s on one computer and accepted it on another, "+
 			"so the conversation goes on.", people)
 		return message, fmt.Sprintf("To end it: tertulia rooms leave %.12s", w.RoomID)
 	case chat.WarnLeftBehind:

@@ -13,6 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/client"
+	"tertulia/internal/locale/words"
 	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/roster"
 )
@@ -54,7 +55,7 @@ arrived, or if a block holds back something that you sent. In a script, it never
 			warnLastAdmin(env, &was, asks)
 		}
 		view, _ := c.View(ctx) // a missing warning must not prevent leaving
-		isHeld := roomtext.IsHeldByBlock(&was)
+		isHeld := words.IsHeldByBlock(&was)
 		if isHeld {
 			env.Tell(fmt.Sprintf("Your last message, edit or deletion has not reached %s, and may never arrive after you leave.", was.Name),
 				"The block holds it back. To pass it on, first unblock them: tertulia members unblock PERSON")

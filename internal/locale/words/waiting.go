@@ -229,8 +229,12 @@ const refusalRule = "After a refusal, requests are ignored for a week."
 
 // RoomWaiting is like [Waiting], but also uses the room's mailboxes and last message for a more precise text.
 func RoomWaiting(r *chat.Room) string {
-	if r.Waiting.Reason == chat.WaitBlocked && (r.UndeliveredChange || isHeldBack(r.Last)) {
+	if IsHeldByBlock(r) {
 		return "Your last message, edit or deletion is not delivered while the block lasts. " + Waiting(r.ID, r.Waiting)
+	}
+	hasEnded := r.Waiting.Reason == chat.WaitRemoved || r.Waiting.Reason == chat.WaitOver
+	if hasEnded && isUnconfirmed(r.Last) {
+		return "Your last message may not have arrived. " + Waiting(r.ID, r.Waiting)
 	}
 	if r.Waiting.Reason != chat.WaitConsent {
 		return Waiting(r.ID, r.Waiting)
@@ -271,9 +275,18 @@ func RoomWaiting(r *chat.Room) string {
 	return text + "What you write goes to the mailbox " + List(names) + "."
 }
 
-// isHeldBack reports whether m, which may be nil, is a message of the user that has reached no other member or mailbox.
-func isHeldBack(m *chat.Message) bool {
-	return m != nil && m.Mine && m.Kind.Said() && m.Received <= 1 && !m.Mailed
+// IsHeldByBlock reports whether the user has blocked the other person of r, who lacks a message, a file or a change of the user.
+func IsHeldByBlock(r *chat.Room) bool {
+	isLacking := r.UndeliveredChange || r.UndeliveredFiles > 0 || isUnconfirmed(r.Last)
+	return r.Waiting.Reason == chat.WaitBlocked && isLacking
+}
+
+// isUnconfirmed reports whether m, which may be nil, is a message of the user that no other member or mailbox is known to have.
+func isUnconfirmed(m *chat.Message) bool {
+	if m == nil || !m.Mine || !m.Kind.Said() {
+		return false
+	}
+	return m.Received <= 1 && !m.Mailed
 }
 
 // direct implements Waiting for the reasons specific to direct conversations.

@@ -20,6 +20,13 @@ func HasAudience(r *chat.Room) bool {
 // Delivered reports whether the user's message m has reached another member or a mailbox.
 func Delivered(m *chat.Message) bool { return m.Received > 1 || m.Mailed }
 
+// IsStranded reports whether the user's message m is not known to have reached anybody, and no confirmation can come any more:
+// the user was removed from r, or the other person has ended the direct conversation.
+func IsStranded(r *chat.Room, m *chat.Message) bool {
+	hasEnded := r.Waiting.Reason == chat.WaitRemoved || r.Waiting.Reason == chat.WaitOver
+	return hasEnded && m.Kind.Said() && !m.Deleted() && !Delivered(m)
+}
+
 // WaitsAtMailbox reports whether no other member of r is online, but a mailbox is accepting its messages.
 func WaitsAtMailbox(r *chat.Room) bool {
 	accepts := func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll }
@@ -65,11 +72,6 @@ func uploadWaits(r *chat.Room) bool {
 // awaitsDelivery reports whether the person's messages or files wait for another computer to come online.
 func awaitsDelivery(r *chat.Room) bool {
 	return MayWrite(r) && (waitsForOthers(r) || uploadWaits(r))
-}
-
-// IsHeldByBlock reports whether the user has blocked the other person of r, who lacks a message or a change of the user.
-func IsHeldByBlock(r *chat.Room) bool {
-	return r.Waiting.Reason == chat.WaitBlocked && lastUndelivered(r)
 }
 
 // isRequestToStranger reports whether r is a request to a person with whom the user no longer shares a room.

@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/locale/words"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/monogram"
 	"tertulia/internal/view/roster"
@@ -35,7 +36,7 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 		return lang.Tr(phrase.DeleteArchiveSure, room)
 	case len(r.Continues) > 0 && r.State == chat.Joining:
 		return lang.Tr(phrase.LeaveFollowing)
-	case IsHeldByBlock(r):
+	case words.IsHeldByBlock(r):
 		held := lang.Tr(phrase.LeaveBlocked, locale.Args{"Name": markup.VisibleLine(r.Name)})
 		return lang.Tr(phrase.RemoveRoomSure, room) + " " + held
 	case !MayWrite(r):
@@ -123,7 +124,7 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 		text = phrase.DeviceGone
 	case text == phrase.WaitRemoved && len(r.Waiting.Members) > 0:
 		text = phrase.WaitRemovedBy
-	case IsHeldByBlock(r):
+	case words.IsHeldByBlock(r):
 		text = phrase.WaitUnblocking
 	case awaitsLinkedDevice(r):
 		text = phrase.WaitLinked
@@ -287,9 +288,9 @@ func SameRoom(a, b chat.Room) bool { return a.Equal(&b) }
 
 // NewcomerText says who would like to join.
 func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
-	words, text := locale.Args{"Name": QuotedName(n.Name), "By": markup.VisibleLine(n.InvitedBy)}, phrase.WouldJoinBy
+	args, text := locale.Args{"Name": QuotedName(n.Name), "By": markup.VisibleLine(n.InvitedBy)}, phrase.WouldJoinBy
 	if n.Namesake != "" {
-		words["Name"] = roster.WithTag(QuotedName(n.Name), lang.Tr(phrase.NamesakeShort))
+		args["Name"] = roster.WithTag(QuotedName(n.Name), lang.Tr(phrase.NamesakeShort))
 	}
 	switch {
 	case n.Phone && n.InvitedBy == "":
@@ -300,9 +301,9 @@ func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
 		text = phrase.WouldJoin
 	}
 	if n.RemovedBy == "" {
-		return lang.Tr(text, words)
+		return lang.Tr(text, args)
 	}
-	text = lang.Tr(text, words) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
+	text = lang.Tr(text, args) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
 	if n.Phone {
 		return text
 	}

@@ -162,3 +162,10 @@ func TestLeavingWarnsOfThePhonesThatThisComputerServes(t *testing.T) {
 		}
 	}
 }
+
+func TestBlockHoldsBackAnEarlierFile(t *testing.T) {
+	r := chat.Room{State: chat.Joined, Kind: chat.Direct, UndeliveredFiles: 1, Waiting: chat.Waiting{Reason: chat.WaitBlocked}}
+	if got := LeaveText(locale.English, &r, nil); !strings.Contains(got, "never arrive") {
+		t.Errorf("removing the conversation is confirmed with %q", got)
+	}
+}

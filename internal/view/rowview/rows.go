@@ -269,6 +269,9 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	} else if l.deserted(m) {
 		r.Delivery = DeliveryNone
 	}
+	if roomtext.IsStranded(&l.Room, m) {
+		r.Footer = l.Lang.Tr(phrase.MaybeUndelivered) + " · " + r.Footer
+	}
 	if m.File != nil && m.File.Unfetched {
 		return
 	}

@@ -164,9 +164,7 @@ func (ds *Deliveries) deliveryOf(ctx context.Context, v *roomview.View, f sentFi
 // undelivered returns the recent files that the members of a room can get only while this node is online.
 func (ds *Deliveries) undelivered(ctx context.Context, v *roomview.View) (list []sentFile) {
 	alone := v.Room.Members <= 1 && v.Room.Kind != chat.Direct
-	reason := v.Room.Waiting.Reason
-	closed := reason == chat.WaitOver || reason == chat.WaitBlocked
-	if !v.Inside() || alone || closed {
+	if !v.Inside() || alone || v.Room.Waiting.Reason == chat.WaitOver {
 		return nil
 	}
 	for _, f := range ds.sentIn(v.Meta.ID) {
@@ -219,6 +217,9 @@ func (ds *Deliveries) Undelivered(ctx context.Context, v *roomview.View) int {
 // Warnings returns warnings about the undelivered files in the given rooms.
 func (ds *Deliveries) Warnings(ctx context.Context, views []*roomview.View) (all []chat.Warning) {
 	for _, v := range views {
+		if v.Pair.Blocked { // staying online would not help
+			continue
+		}
 		late := slices.DeleteFunc(ds.undelivered(ctx, v), func(f sentFile) bool {
 			return ds.host.Now().Before(f.warnAt)
 		})

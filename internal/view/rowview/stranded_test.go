@@ -1,0 +1,30 @@
+package rowview
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+func TestUndeliveredMessageIsMarkedOnceNoConfirmationCanCome(t *testing.T) {
+	for _, c := range []struct {
+		reason   chat.WaitReason
+		received int
+		isMarked bool
+	}{
+		{chat.WaitRemoved, 1, true},
+		{chat.WaitOver, 1, true},
+		{chat.WaitRemoved, 2, false},
+		{chat.WaitNobody, 1, false},
+	} {
+		room := chat.Room{State: chat.Joined, Members: 2, Waiting: chat.Waiting{Reason: c.reason}}
+		var row Row
+		MessageRange{Lang: locale.English, Room: room}.receipts(&row, &chat.Message{Kind: chat.KindText, Text: "hi", Mine: true, Received: c.received})
+		if strings.Contains(row.Footer, phrase.MaybeUndelivered) != c.isMarked {
+			t.Errorf("%+v: the footer is %q", c, row.Footer)
+		}
+	}
+}
