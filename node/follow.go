@@ -11,6 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/devicebook"
+	"tertulia/node/internal/following"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/mailing"
 	"tertulia/node/internal/replica"
@@ -215,8 +216,7 @@ func isInside(successor *replica.Room) bool {
 func (n *Node) tendSuccessors(ctx context.Context) {
 	changes := n.host.Changes(ctx)
 	hasPhones := make(map[ordering.RoomID]bool) // the successors to which the phones have moved
-	removals := make(map[missedRemoval]bool)
-	informed := make(map[offerAt]uint64)
+	follower := following.New(n.host, n.rooms)
 	mailboxes := mailing.NewSuccessors(n.host)
 	for isOpen := true; isOpen; _, isOpen = <-changes {
 		maps.DeleteFunc(hasPhones, func(id ordering.RoomID, _ bool) bool { return n.rooms.Predecessor(id) == nil })
@@ -229,8 +229,7 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 					err = old.SetFollowed(ctx, id, false)
 				case successor.View().Inside():
 					mailboxes.Announce(old, successor)
-					n.passOfferOn(old, successor, informed)
-					err = repeatRemovals(ctx, old, successor, removals)
+					err = follower.Update(ctx, old, successor)
 					if !hasPhones[id] {
 						hasPhones[id] = true
 						err = errors.Join(err, n.phones.Move(ctx, old, successor))

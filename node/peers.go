@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/devices"
 	"tertulia/node/internal/filecache"
+	"tertulia/node/internal/following"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/recognition"
@@ -383,7 +384,7 @@ func (n *Node) serveCall(ctx context.Context, d ordering.DeviceKey, req wire.Mai
 	case replica.InviteCall:
 		return n.recognizer().ServeInvite(ctx, d, req)
 	case replica.OfferCall:
-		return n.serveOffer(ctx, d, req)
+		return following.ServeOffer(ctx, n.rooms, d, req)
 	case devices.DeliveryCall:
 		return n.devices.ServeDelivery(ctx, d, req)
 	case devices.NearbyLinkCall:

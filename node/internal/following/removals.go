@@ -1,4 +1,4 @@
-package node
+package following
 
 import (
 	"cmp"
@@ -13,16 +13,9 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// missedRemoval identifies a device that is to be removed from a successor.
-type missedRemoval struct {
-	successor ordering.RoomID
-	device    ordering.DeviceKey
-}
-
 // repeatRemovals lets an administrator remove from successor the devices that were removed from old without the knowledge of the
-// offer's author (docs/protocol/continuing.md#following). tried records the attempts, so that a decision without effect is not
-// repeated.
-func repeatRemovals(ctx context.Context, old, successor *replica.Room, tried map[missedRemoval]bool) (errs error) {
+// offer's author.
+func (f *Follower) repeatRemovals(ctx context.Context, old, successor *replica.Room) (errs error) {
 	before, now := old.View(), successor.View()
 	offer := before.OfferOf(successor.ID, now.Creator())
 	if offer == nil || !now.Room.Admin {
@@ -31,14 +24,14 @@ func repeatRemovals(ctx context.Context, old, successor *replica.Room, tried map
 	for _, m := range before.Members {
 		d := m.Device
 		isExempt := d == now.Creator() || d == now.Origin.Device
-		attempt := missedRemoval{successor.ID, d}
+		attempt := deviceIn{successor.ID, d}
 		isMissed := m.Removed && now.Member[d] && slices.Contains(offer.Kept, d)
-		if !isMissed || isExempt || tried[attempt] {
+		if !isMissed || isExempt || f.removed[attempt] {
 			continue
 		}
 		isDue, err := isRemovalDue(ctx, old, successor, offer, m)
 		if err == nil && isDue {
-			tried[attempt] = true
+			f.removed[attempt] = true
 			err = successor.Expel(ctx, d, now.TitleOf(d))
 		}
 		errs = errors.Join(errs, err)

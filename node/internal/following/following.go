@@ -1,0 +1,38 @@
+// Package following does the work that keeps a successor and the room that it continues together, once this device is in both
+// (docs/protocol/continuing.md#following). It passes the offer on, and repeats the removals that the offer has missed.
+package following
+
+import (
+	"context"
+
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+)
+
+// deviceIn identifies a device in a successor.
+type deviceIn struct {
+	successor ordering.RoomID
+	device    ordering.DeviceKey
+}
+
+// Follower remembers what it has done for each successor. It is not safe for concurrent use.
+type Follower struct {
+	host  *host.Host
+	rooms *registry.Registry
+
+	informed map[deviceIn]uint64 // the connection on which each device was last sent the offer
+	removed  map[deviceIn]bool   // the attempted removals, so that a decision without effect is not repeated
+}
+
+// New returns a Follower for a node's rooms.
+func New(h *host.Host, rooms *registry.Registry) *Follower {
+	return &Follower{host: h, rooms: rooms, informed: make(map[deviceIn]uint64), removed: make(map[deviceIn]bool)}
+}
+
+// Update does the work that is due for the successor of old. Call it after each change of the rooms or the connections.
+func (f *Follower) Update(ctx context.Context, old, successor *replica.Room) error {
+	f.passOfferOn(old, successor)
+	return f.repeatRemovals(ctx, old, successor)
+}

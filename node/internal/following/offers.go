@@ -1,0 +1,56 @@
+package following
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+)
+
+// passOfferOn sends the offer of successor to the connected devices that it leaves behind, and to those that have yet to
+// follow it.
+func (f *Follower) passOfferOn(old, successor *replica.Room) {
+	v := successor.View()
+	offer := old.View().OfferOf(successor.ID, v.Creator())
+	if offer == nil {
+		return
+	}
+	for d, peer := range f.host.Connections.Where(func(host.Peer) bool { return true }) {
+		_, hasFollowed := v.Chains[d]
+		isAwaited := v.Member[d] && !hasFollowed
+		isLeftBehind := !v.Member[d] && slices.Contains(offer.Without, d)
+		at := deviceIn{successor.ID, d}
+		if f.informed[at] == peer.Session || !isAwaited && !isLeftBehind {
+			continue
+		}
+		f.informed[at] = peer.Session
+		f.host.Go(func(ctx context.Context) {
+			if _, err := f.host.Net.Mail(ctx, d, replica.OfferRequest(old.ID, offer)); err != nil {
+				old.Log.Debug("could not pass the offer on", "peer", f.rooms.NameOf(d), "err", err)
+			}
+		})
+	}
+}
+
+// ServeOffer stores the offer that d has sent by a [replica.OfferCall]. The reply is always empty, so that a stranger cannot
+// tell whether this node has the room.
+func ServeOffer(ctx context.Context, rooms *registry.Registry, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
+	r := rooms.Room(req.Room)
+	if r == nil || rooms.Host.Mailbox {
+		return wire.MailReply{}
+	}
+	v := r.View()
+	isOpenGroup := !v.Private() && !v.IsLeft()
+	isFromMember := v.Member[d] && !v.HasLeftBehind(d)
+	if !isOpenGroup || !isFromMember {
+		return wire.MailReply{}
+	}
+	if err := r.TakePassedOffer(ctx, req.Data); err != nil && ctx.Err() == nil {
+		r.Log.Warn("could not store an offer to continue the room", "err", err)
+	}
+	return wire.MailReply{}
+}
