@@ -387,7 +387,8 @@ func removedBefore(by string) string {
 		return ""
 	}
 	return " " + by + " removed this member before. " +
-		"If their computer was lost and this is its backup, refuse: whoever has that computer would get in too."
+		"If their computer was lost and this is its backup, whoever has that computer would get in too. " +
+		"Then refuse, and ask them to join with an empty data directory."
 }
 
 // formatDuration formats d in whole seconds, minutes, hours or days.

@@ -58,7 +58,7 @@ const (
 	DeviceRemoveSure = "The device can no longer write in your conversations or read new messages, but keeps what it already has. Members who are offline follow this only once they learn of it. First download any files that only that device has. Invites that it may know will stop working, as will the codes for phones that it made. What it did as an admin is undone, unless this computer has already heard of it. A deleted message returns, except on computers that have already erased it."
 	DeviceGone       = "You removed this device using another of your devices, so it gets no new messages. To link it again, first choose “Start afresh” in the window, under Settings → Devices."
 	StartAfresh      = "Start afresh"
-	StartAfreshAbout = "Tertulia restarts without any conversation, and you can then link this computer again. Nothing is deleted: the present data moves to a folder beside {{.Folder}}."
+	StartAfreshAbout = "Tertulia restarts with a new identity and without any conversation. You can then link this computer again, or use a new invite. Nothing is deleted: the present data moves to a folder beside {{.Folder}}."
 	DeviceLinked     = "{{.Name}} joined with another device"
 	DeviceRemoved    = "{{.Name}} removed one of their devices"
 
@@ -383,7 +383,7 @@ const (
 	WouldJoinBy    = "{{.Name}} would like to join, invited by {{.By}}."
 	LetIn          = "Let in"
 	RemovedBefore  = "{{.By}} removed this person before."
-	MayBeBackup    = "If their computer was lost and this is its backup, refuse: whoever has that computer would get in too."
+	MayBeBackup    = "If their computer was lost and this is its backup, whoever has that computer would get in too. Then refuse, and ask them to choose “Start afresh” under Settings → Devices before they use a new invite."
 	NextOne        = "Next"
 	RefusedBy      = "{{.By}} did not let {{.Name}} in."
 	RefusedAbout   = "If you let somebody in after all, they join automatically."

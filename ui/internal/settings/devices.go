@@ -55,17 +55,26 @@ func (d *Dialogs) ShowDevices() {
 			kit.SetParagraph(about, texts.Removed)
 		}
 		list.RemoveAll()
-		if len(devices) == 0 && d.StartAfresh != nil && !d.IsRemote() {
-			list.Add(kit.NewButton(kit.Tr(phrase.StartAfresh), nil, d.askToStartAfresh))
-		}
 		for _, device := range devices {
 			list.Add(d.deviceRow(device))
+		}
+		needsNewKeys := len(devices) == 0 || slices.ContainsFunc(d.Shown.View.Rooms, isShutOut)
+		if needsNewKeys && d.StartAfresh != nil && !d.IsRemote() {
+			list.Add(kit.NewButton(kit.Tr(phrase.StartAfresh), nil, d.askToStartAfresh))
 		}
 		s.Fit()
 	})
 }
 
-// askToStartAfresh offers to restart with empty data, which a removed device needs in order to be linked again.
+// isShutOut reports whether this computer was removed from a room, left behind or refused. If it is the backup of a lost
+// computer, its user can return safely only with new keys.
+func isShutOut(r chat.Room) bool {
+	leavesBehind := func(o chat.Offer) bool { return !o.Included }
+	isTurnedAway := r.Waiting.Reason == chat.WaitRemoved || r.Waiting.Reason == chat.WaitDeclined
+	return isTurnedAway || slices.ContainsFunc(r.Offers, leavesBehind)
+}
+
+// askToStartAfresh offers to restart with empty data, and thus with new keys.
 func (d *Dialogs) askToStartAfresh() {
 	title := kit.Tr(phrase.StartAfresh)
 	about := kit.Small(kit.Tr(phrase.StartAfreshAbout, locale.Args{"Folder": d.Dir}))

@@ -58,6 +58,20 @@ func TestRemovedDeviceOffersToStartAfresh(t *testing.T) {
 	}
 }
 
+func TestOnlyAComputerThatIsShutOutOffersToStartAfresh(t *testing.T) {
+	for reason, isOffered := range map[chat.WaitReason]bool{chat.WaitDeclined: true, chat.WaitNobody: false} {
+		_, s := open(t)
+		s.dialogs.Shown.View.Rooms = []chat.Room{{Waiting: chat.Waiting{Reason: reason}}}
+		s.dialogs.StartAfresh = func() {}
+		s.dialogs.IsRemote = func() bool { return false }
+		s.dialogs.ShowDevices()
+		s.Until("the list", func() bool { return strings.Contains(s.Words(), "laptop") })
+		if got := s.Button(phrase.StartAfresh) != nil; got != isOffered {
+			t.Errorf("while waiting for %q, the offer is %t", reason, got)
+		}
+	}
+}
+
 func TestStoragePageAsksBeforeDeletingOnlyCopy(t *testing.T) {
 	n, s := open(t)
 	asks := func() bool { return s.Reads(phrase.SpaceOnly) }
