@@ -99,6 +99,11 @@ func TestAllMembersComputeSamePollResult(t *testing.T) {
 		if open := ana.cardsOf(chat.CardQuery{Open: true}); len(open) != 1 || !open[0].Items[0].Chosen || open[0].Items[1].Chosen || !open[0].Chair {
 			t.Errorf("for Ana, open is %+v", open)
 		}
+		for _, voter := range ana.cardsOf(chat.CardQuery{Open: true})[0].Items[1].People {
+			if voter.Blocked != (voter.Name == "Cid") {
+				t.Errorf("Ana sees the voter %+v", voter)
+			}
+		}
 		wantCode(t, cid.move(id, chat.Move{Do: chat.DoClose}), chat.CodeForbidden)
 		must(0, ana.move(id, chat.Move{Do: chat.DoClose}))(t)
 		for _, r := range []*rig{ana, bob, cid} {

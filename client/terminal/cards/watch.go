@@ -185,6 +185,9 @@ func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 	if v == nil {
 		return nil // unknown card type; its message has a text fallback
 	}
+	if c.Author.Blocked { // the user sees such a card only on request
+		return nil
+	}
 	was, shown := k.gist, k.details
 	k.details = details(c, v, k.numbers)
 	k.gist = gistOf(c, v)

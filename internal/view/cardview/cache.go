@@ -136,7 +136,7 @@ func (s *Cache) Read(
 		c := &s.cards[i]
 		older, newer := s.cards[:i], s.cards[i+1:]
 		v := draw(c.ID, c, func() *View { return warnOfOpenVote(Of(c, r), older, r) })
-		if v != nil && awaitsPosting(c, messages, r.Now) {
+		if v != nil && !c.Author.Blocked && awaitsPosting(c, messages, r.Now) {
 			v = new(*v)
 			v.Docked = true
 		}

@@ -47,6 +47,9 @@ func drawQuestions(v *View, c *chat.Card, r Reader, open bool) {
 			Count:  r.number(q.Count),
 			Faint:  q.Done,
 		}
+		if q.By.Blocked {
+			item.Text = r.tr(phrase.BlockedMessage)
+		}
 		vote := Action{Label: r.tr(phrase.AskUpvote), Do: chat.DoUpvote, Item: q.ID}
 		answer := Action{Label: r.tr(phrase.AskAnswer), Do: chat.DoAnswer, Item: q.ID}
 		if q.Chosen {

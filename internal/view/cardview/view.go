@@ -184,7 +184,7 @@ func Of(c *chat.Card, r Reader) *View {
 	if v.Kind == v.Title { // such as an agenda that is called "Agenda"
 		v.Kind = ""
 	}
-	if isFrozen {
+	if isFrozen || c.Author.Blocked {
 		v.Docked, v.Due = false, false
 	}
 	switch {

@@ -158,7 +158,9 @@ func (k *Manager) WithBoard(ctx context.Context, r *replica.Room, id string, f f
 func (k *Manager) reader(ctx context.Context, r *replica.Room, username string) card.Reader {
 	v := r.View()
 	to := card.Reader{Admin: v.Room.Admin && host.IsOwner(ctx), Person: func(p card.Voter) chat.Person {
-		return v.PersonOf(p.Key, naming.Shown(p.Name, "?"))
+		person := v.PersonOf(p.Key, naming.Shown(p.Name, "?"))
+		person.Blocked = k.people.Blocks.Hides(ctx, p.Key)
+		return person
 	}}
 	username, _ = k.people.Person(ctx, username)
 	if name, err := r.AuthorIn(ctx, cmp.Or(username, "?")); err == nil {
