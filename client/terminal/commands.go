@@ -9,7 +9,9 @@ import (
 	"tertulia/chat/search"
 	"tertulia/client"
 	"tertulia/client/terminal/cards"
+	"tertulia/internal/locale/words"
 	"tertulia/internal/locale/zone"
+	"tertulia/internal/view/roster"
 )
 
 const (
@@ -120,8 +122,13 @@ func (c *commands) answerNewcomer(in input, room chat.Room) (show func(), err er
 		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the name of the person who made the request.", in.command)
 	}
 	if in.command == "/accept" {
-		err = c.node.AcceptNewcomer(c.ctx, room.ID, in.argument)
-		return func() { c.print.replyDone("accept", room, in.argument+" can now join") }, err
+		accept := func() error { return c.node.AcceptNewcomer(c.ctx, room.ID, in.argument) }
+		ended, err := roster.RequestsEndedBy(c.ctx, c.node, room.ID, accept)
+		text := in.argument + " can now join"
+		if len(ended) > 0 {
+			text += ". " + words.RanOut(ended)
+		}
+		return func() { c.print.replyDone("accept", room, text) }, err
 	}
 	err = c.node.RefuseNewcomer(c.ctx, room.ID, in.argument)
 	return func() { c.print.replyDone("refuse", room, in.argument+" was refused") }, err

@@ -270,10 +270,16 @@ func answerCommand(
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
-		if err := answer(c, ctx, room, args[0]); err != nil || flags.json {
+		ended, err := roster.RequestsEndedBy(ctx, c, room, func() error { return answer(c, ctx, room, args[0]) })
+		if err != nil {
 			return err
 		}
-		fmt.Fprintf(env.Out, done, terminal.Escape(args[0]))
+		if !flags.json {
+			fmt.Fprintf(env.Out, done, terminal.Escape(args[0]))
+		}
+		if len(ended) > 0 {
+			env.Tell(terminal.Escape(words.RanOut(ended)), "")
+		}
 		return nil
 	})
 	return cmd

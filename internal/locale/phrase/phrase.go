@@ -383,6 +383,7 @@ const (
 	WouldJoinBy    = "{{.Name}} would like to join, invited by {{.By}}."
 	LetIn          = "Let in"
 	RemovedBefore  = "{{.By}} removed this person before."
+	InviteRanOut   = "Not let in, because the invite is used up: {{.Names}}. Send them a new invite."
 	MayBeBackup    = "If their computer was lost and this is its backup, whoever has that computer would get in too. Then refuse, and ask them to choose “Start afresh” under Settings → Devices before they use a new invite."
 	NextOne        = "Next"
 	RefusedBy      = "{{.By}} did not let {{.Name}} in."

@@ -289,6 +289,11 @@ func isUnconfirmed(m *chat.Message) bool {
 	return m.Received <= 1 && !m.Mailed
 }
 
+// RanOut says that the requests of some newcomers have ended because another admission has used up their invite.
+func RanOut(names []string) string {
+	return "Not let in, because the invite is used up: " + List(names) + ". Send them a new invite."
+}
+
 // direct implements Waiting for the reasons specific to direct conversations.
 func direct(room string, w chat.Waiting) string {
 	other := List(w.Members)

@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 )
 
 // whoJoins opens [Set.JoiningRules] for an administrator.
@@ -86,7 +87,7 @@ func (s Set) Newcomer(r *chat.Room, who chat.Newcomer) *Dialog {
 
 // AnswerNewcomer returns the actions that admit and refuse the newcomer with the given peer ID.
 func (s Set) AnswerNewcomer(room, peer string) (admit, refuse Action) {
-	admit = s.submit(phrase.LetIn, effect(func(ctx context.Context) error {
+	admit = s.submit(phrase.LetIn, s.admitting(room, func(ctx context.Context) error {
 		return s.Node.AcceptNewcomer(ctx, room, peer)
 	}))
 	refuse = Action{
@@ -109,7 +110,7 @@ func (s Set) Readmit(r *chat.Room, who chat.Newcomer) Action {
 			"By":   markup.VisibleLine(who.RefusedBy),
 			"Name": roomtext.QuotedName(who.Name),
 		}),
-		Run: effect(func(ctx context.Context) error { return s.Node.AcceptNewcomer(ctx, room, who.PeerID) }),
+		Run: s.admitting(room, func(ctx context.Context) error { return s.Node.AcceptNewcomer(ctx, room, who.PeerID) }),
 	}
 }
 
@@ -133,7 +134,18 @@ func (s Set) Admit(room string, who []chat.Newcomer) Action {
 		ID:    hex.EncodeToString(digest.Sum(nil)),
 		Label: s.Lang.Tr(phrase.LetAllIn, locale.Args{"Count": s.Lang.Number(uint64(len(who)))}),
 		Icon:  IconTick,
-		Run:   effect(func(ctx context.Context) error { return s.letIn(ctx, room, who) }),
+		Run:   s.admitting(room, func(ctx context.Context) error { return s.letIn(ctx, room, who) }),
+	}
+}
+
+// admitting returns the Run function of an action that calls admit. Its notice names the newcomers whose requests have ended.
+func (s Set) admitting(room string, admit func(context.Context) error) func(context.Context, Values) (Result, error) {
+	return func(ctx context.Context, _ Values) (Result, error) {
+		ended, err := roster.RequestsEndedBy(ctx, s.Node, room, func() error { return admit(ctx) })
+		if len(ended) == 0 {
+			return Result{}, err
+		}
+		return Result{Notice: s.Lang.Tr(phrase.InviteRanOut, locale.Args{"Names": s.Lang.Names(ended)})}, nil
 	}
 }
 
