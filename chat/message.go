@@ -86,7 +86,8 @@ type Message struct {
 	Verified bool   // the local user has verified the sender
 	Blocked  bool   // the sender is blocked, in a direct conversation since before the message; shown only on request
 	// LeftBehind marks a message from a computer that was left behind when the room was continued, if the member who made
-	// that offer did not have the message. The computer may be in other hands. Tag is set too.
+	// that offer did not have the message. It also marks one that a computer wrote after its owner had removed it.
+	// The computer may be in other hands. Tag is set too.
 	LeftBehind bool
 	// Implied marks a redundant system message that is not displayed: in a direct conversation, one of the
 	// two people joined, or adopted the other's mailbox.

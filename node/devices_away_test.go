@@ -399,6 +399,25 @@ func TestUnlinkedDeviceCannotChangeItsOwnersNameOrPicture(t *testing.T) {
 	})
 }
 
+func TestWhatADeviceWritesAfterItsUnlinkingIsMarked(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		laptop.workAlone(func() { laptop.tell("by the owner") })
+		desk.workAlone(func() { desk.succeeds(desk.RemoveDevice(t.Context(), "laptop")) })
+		time.Sleep(time.Hour)
+		laptop.workAlone(func() { laptop.tell("by the buyer") })
+		meetBriefly(laptop, bob)
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		for _, r := range []*rig{desk, bob} {
+			if r.withText("by the owner").LeftBehind || !r.withText("by the buyer").LeftBehind {
+				t.Errorf("%s has %+v", r.NodeID(), r.history())
+			}
+		}
+	})
+}
+
 func TestAdminIsWarnedIfUnlinkingADeviceUndoesItsRemovalOfAMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

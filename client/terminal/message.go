@@ -157,6 +157,9 @@ func textOf(m *chat.Message) string {
 	if m.Forwarded != "" {
 		text = "(forwarded from " + m.Forwarded + ") " + text
 	}
+	if m.LeftBehind {
+		text = "(from a computer that was removed or left behind) " + text
+	}
 	if m.Pinned {
 		text += " (pinned)"
 	}

@@ -250,6 +250,7 @@ type Message struct {
 	// The sender's Person.blocked.
 	Blocked bool `protobuf:"varint,36,opt,name=blocked,proto3" json:"blocked,omitempty"`
 	// Written on a computer that was left behind when the room was continued, and unknown to the member who offered that.
+	// Or written on a computer after its owner had removed it.
 	LeftBehind bool `protobuf:"varint,53,opt,name=left_behind,json=leftBehind,proto3" json:"left_behind,omitempty"`
 	// A mailbox has the newest edit or the deletion, and no other member is known to have it.
 	EditOnlyMailed bool `protobuf:"varint,54,opt,name=edit_only_mailed,json=editOnlyMailed,proto3" json:"edit_only_mailed,omitempty"`

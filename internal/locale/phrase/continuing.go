@@ -22,7 +22,7 @@ const (
 	OfferFollow   = "Follow"
 	OfferFollowTo = "Follow {{.Name}}"
 
-	LeftBehindMessage = "Message from a computer that was left behind"
+	LeftBehindMessage = "Message from a computer that was removed or left behind"
 	LeftBehindShort   = "Careful: may reach a lost computer"
 	LeftBehindDirect  = "Careful: one of your groups has gone on without the computer of {{.Names}}. If that computer is lost, whoever has it can read and write here."
 	LeaveReturns      = "If nobody else has followed to it yet, you return to the earlier conversation instead, and an offer of yours is withdrawn."

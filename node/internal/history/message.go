@@ -127,7 +127,8 @@ func (h *History) addAuthor(ctx context.Context, v *roomview.View, m *chat.Messa
 		m.Sender = cmp.Or(m.Sender, author.Name)
 	}
 	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
-	if m.Kind.Said() && v.IsAfterLeavingBehind(row) {
+	mayBeByFinder := v.IsAfterLeavingBehind(row) || v.IsAfterUnlinking(row)
+	if m.Kind.Said() && m.SenderID != "" && mayBeByFinder {
 		m.LeftBehind, m.Tag = true, m.SenderID[:8]
 	}
 	if h.people.Blocks.Hides(ctx, row.ClientKey) {

@@ -94,6 +94,17 @@ func (vs *views) departures(v *roomview.View) map[ordering.DeviceKey]uint64 {
 	return departures
 }
 
+// unlinkingDates returns the value of View.UnlinkedAtMS.
+func unlinkingDates(g *dag.Graph, members []dag.Member) map[ordering.DeviceKey]int64 {
+	dates := make(map[ordering.DeviceKey]int64)
+	for _, m := range members {
+		if m.Unlinked {
+			dates[m.Device], _ = g.UnlinkedAtMS(m.Device)
+		}
+	}
+	return dates
+}
+
 // departures returns View.Departures, or nil while the room is being loaded.
 func (ks *keys) departures() map[ordering.DeviceKey]uint64 {
 	if v := ks.View(); v != nil {

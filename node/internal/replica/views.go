@@ -311,6 +311,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
 	v.NameMailboxes()
 	v.Departures = vs.departures(v)
+	v.UnlinkedAtMS = unlinkingDates(g, v.Members)
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()
 	v.Strays = g.Strays()
@@ -360,6 +361,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Expected = old.Expected
 	v.Firsts = old.Firsts
 	v.Departures = old.Departures
+	v.UnlinkedAtMS = old.UnlinkedAtMS
 	v.Founder = old.Founder
 	v.Room.Phones = old.Room.Phones
 	v.Strays = old.Strays

@@ -20,6 +20,13 @@ func (v *View) unlinked() bool {
 	return v.Authors.IsOwnDevice(v.Remover, own.Person) || v.RemovedByConsent()
 }
 
+// IsAfterUnlinking reports whether a line is dated after its author's owner removed the device. That device still has the
+// person's key, and a member that does not know of the removal takes its lines.
+func (v *View) IsAfterUnlinking(line *storage.Row) bool {
+	unlinkedAtMS, isUnlinked := v.UnlinkedAtMS[line.ID.Origin.Device]
+	return isUnlinked && line.WallMS > unlinkedAtMS
+}
+
 // RemovedByConsent reports whether a linked device has unlinked this one. It also covers a device that was
 // offline and has the removal only outside its graph, and that may never have written in the room.
 func (v *View) RemovedByConsent() bool {

@@ -123,6 +123,8 @@ type View struct {
 	Followed []ordering.RoomID
 	// Expected has the owners, as other rooms know them, of the devices that were admitted to a successor and have not come yet.
 	Expected map[ordering.DeviceKey]storage.Author
+	// UnlinkedAtMS has the former members that their owners have removed, with the date of that removal.
+	UnlinkedAtMS map[ordering.DeviceKey]int64
 	// LeftBehind has the devices that those successors leave behind.
 	LeftBehind map[ordering.DeviceKey]bool
 
