@@ -180,6 +180,49 @@ func TestMemberWhomALostComputerHasRemovedGetsTheOfferAndFollows(t *testing.T) {
 	})
 }
 
+func TestOfferOfANewComputerArrivesThroughAFollowerWhomTheFinderHasRemoved(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		finder, bob, cid := nodes[0], nodes[1], nodes[2]
+		replacement := start(t, loopback(t, "replacement"))
+		switchOn(bob)
+		replacement.join(bob.invite(chat.InviteOptions{}))
+		replacement.continues(finder.NodeID())
+		bob.follows()
+		bob.tell("the door code")
+		switchOff(bob, replacement)
+		switchOn(finder, cid)
+		finder.expel(bob, cid)
+		switchOff(finder)
+
+		switchOn(bob)
+		if offer := cid.untilOffers(1)[0]; offer.By != "Bob" || !offer.Included {
+			t.Errorf("the offer is %+v", offer)
+		}
+		cid.follows()
+		cid.untilSays("the door code")
+		cid.tell("thanks")
+		bob.untilSays("the door code", "thanks")
+	})
+}
+
+func TestRemovedMemberCannotPassOnAnOfferThatKeepsItsRemover(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		old := ana.inner().ID
+		ana.expel(bob, cid)
+		offer := roomview.Offer{Successor: ordering.RoomID{1}, WallMS: time.Now().UnixMilli()}
+		offer.By, offer.Text = bob.device(), offer.Sign(bob.host.Key, old)
+		cid.serveCall(t.Context(), bob.device(), replica.OfferRequest(old, &offer))
+		if offers := cid.state(lobby).Offers; len(offers) > 0 {
+			t.Errorf("the offer is shown: %+v", offers)
+		}
+	})
+}
+
 func TestPassedOfferMustBeSignedByItsAuthorAndEndsWhenWithdrawn(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

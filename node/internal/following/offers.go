@@ -43,13 +43,10 @@ func ServeOffer(ctx context.Context, rooms *registry.Registry, d ordering.Device
 	if r == nil || rooms.Host.Mailbox {
 		return wire.MailReply{}
 	}
-	v := r.View()
-	isOpenGroup := !v.Private() && !v.IsLeft()
-	isFromMember := v.Member[d] && !v.HasLeftBehind(d)
-	if !isOpenGroup || !isFromMember {
+	if v := r.View(); v.Private() || v.IsLeft() {
 		return wire.MailReply{}
 	}
-	if err := r.TakePassedOffer(ctx, req.Data); err != nil && ctx.Err() == nil {
+	if err := r.TakePassedOffer(ctx, d, req.Data); err != nil && ctx.Err() == nil {
 		r.Log.Warn("could not store an offer to continue the room", "err", err)
 	}
 	return wire.MailReply{}

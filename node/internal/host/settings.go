@@ -127,8 +127,8 @@ const SettingArchivedElsewhere = "archived-elsewhere/"
 // SettingFollowed is followed by a room id. It holds the ids of the successors to which the user has followed, concatenated.
 const SettingFollowed = "followed/"
 
-// SettingPassedOffer is followed by a room id, "/" and a device key in hex. It holds that device's key and its offer to continue
-// the room, as a follower has passed it on.
+// SettingPassedOffer is followed by a room id, "/" and a device key in hex. It holds the offer to continue the room that the
+// device with that key has passed on.
 const SettingPassedOffer = "passed-offer/"
 
 // SettingDrafts holds the drafts that the person's linked devices share, as a JSON workspace.Drafts.

@@ -19,6 +19,7 @@ type Offer struct {
 	WallMS    int64                // when the offer was made
 
 	By      ordering.DeviceKey // the author
+	Via     ordering.DeviceKey // the follower that has passed the offer on, or zero if the room has its line
 	Text    string             // the signed text
 	Arrival uint64             // the line's storage.Row.Arrival; 0 if a follower has passed the offer on
 }
@@ -149,9 +150,13 @@ func (v *View) OpenOffers() (open []chat.Offer) {
 		if slices.Contains(v.Followed, o.Successor) || v.HasLeftBehind(o.By) {
 			continue
 		}
+		by := o.By
+		if !v.Member[by] && !v.Former(by) { // the author has joined since this device last had entries from the followers
+			by = o.Via
+		}
 		open = append(open, chat.Offer{
 			Successor: o.Successor.String(),
-			By:        v.TitleOf(o.By),
+			By:        v.TitleOf(by),
 			LeftOut:   v.computersMissingFrom(o.Kept),
 			Included:  slices.Contains(o.Kept, v.Origin.Device),
 		})
