@@ -44,6 +44,9 @@ func Whole(c *chat.Card, name string) []string {
 
 // body returns the lines of a card below its head.
 func body(c *chat.Card, v *cardview.View, n numbers) (lines []string) {
+	if c.Author.Blocked {
+		return nil
+	}
 	for line := range strings.Lines(v.Text) {
 		lines = append(lines, "  "+strings.TrimSuffix(line, "\n"))
 	}
@@ -51,6 +54,9 @@ func body(c *chat.Card, v *cardview.View, n numbers) (lines []string) {
 }
 
 func head(c *chat.Card, v *cardview.View, name string) string {
+	if c.Author.Blocked {
+		return name + " (blocked)"
+	}
 	if v == nil {
 		return name + " needs a newer version: " + strings.Join(strings.Fields(c.Title), " ")
 	}

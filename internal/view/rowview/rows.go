@@ -211,6 +211,9 @@ func (l MessageRange) row(m *chat.Message) Row {
 // SetCard shows a card, which may be nil, in the row of the message m that holds the card or its result.
 func (r *Row) SetCard(lang locale.Language, m *chat.Message, card *cardview.View) {
 	r.Card = card
+	if r.Blocked { // the heading of a result would show the title
+		return
+	}
 	if card != nil && m.Result != nil {
 		r.Quote = Quote{ID: m.ReplyTo, Who: m.Result.Author.ID}
 		r.Quote.Name, r.Quote.Text = cardview.ResultHeading(m.Result, lang)

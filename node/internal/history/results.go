@@ -31,7 +31,9 @@ func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message
 		return
 	}
 	m.ReplyTo = of.ID.String()
-	switch original := h.MessageOf(ctx, r, of); {
+	original := h.MessageOf(ctx, r, of)
+	m.Blocked = m.Blocked || original.Blocked // the result repeats the card's texts
+	switch {
 	case original.Deleted():
 		m.Take(&chat.Message{Kind: chat.KindDeleted})
 		m.DeletedBy = original.DeletedBy

@@ -7,6 +7,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/cardview"
 )
 
 func TestUndeliveredMessageIsMarkedOnceNoConfirmationCanCome(t *testing.T) {
@@ -26,5 +27,14 @@ func TestUndeliveredMessageIsMarkedOnceNoConfirmationCanCome(t *testing.T) {
 		if strings.Contains(row.Footer, phrase.MaybeUndelivered) != c.isMarked {
 			t.Errorf("%+v: the footer is %q", c, row.Footer)
 		}
+	}
+}
+
+func TestCollapsedResultHasNoHeading(t *testing.T) {
+	m := chat.Message{Kind: chat.KindText, Text: "rude", Blocked: true, Result: &chat.Card{CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: "rude"}}}
+	row := RowOf(locale.English, &m)
+	row.SetCard(locale.English, &m, &cardview.View{})
+	if row.Quote != (Quote{}) {
+		t.Errorf("the row quotes %+v", row.Quote)
 	}
 }

@@ -1,0 +1,19 @@
+package cards
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+)
+
+func TestPollOfABlockedPersonIsPrintedWithoutItsTexts(t *testing.T) {
+	c := chat.Card{
+		CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: "rude"},
+		Author:   chat.Person{Blocked: true},
+		Items:    []chat.CardItem{{ID: "1", Text: "rude"}},
+	}
+	if got := strings.Join(Whole(&c, "#1"), "\n"); strings.Contains(got, "rude") {
+		t.Errorf("it prints %q", got)
+	}
+}
