@@ -35,7 +35,7 @@ const (
 // Why they are out of reach.
 const (
 	BarrierLocalLink   = "For now, the invite works only on that computer’s own network."
-	BarrierOnlyOff     = "If it is only off, joining continues when it is on again."
+	BarrierOnlyOff     = "If it is only off, joining continues when it is on again. The invite may also have been revoked, and other members then do not answer."
 	BarrierElsewhere   = "The other computer may be off, or on another network."
 	BarrierBlocked     = "This network blocks direct connections (UDP), or has no internet."
 	BarrierRandomHere  = "This network's router randomises ports, as mobile hotspots often do."

@@ -83,6 +83,9 @@ func OutOfReach(w chat.Warning) (message, hint string) {
 	if w.Kind == chat.WarnGuestOutOfReach {
 		return "Somebody has tried to join, but cannot be reached. " + cause, hint
 	}
+	if hint == searchHint || w.Barrier == chat.BarrierInviterOff {
+		cause += " The invite may also have been revoked, and other members then do not answer."
+	}
 	return "The inviter cannot be reached. " + cause, hint
 }
 
@@ -90,7 +93,7 @@ func OutOfReach(w chat.Warning) (message, hint string) {
 func barrier(b chat.Barrier) (cause, hint string) {
 	switch b {
 	case chat.BarrierLocalLink:
-		return "The invite has only local addresses, so the inviter must be running on the same network.", searchHint
+		return "The invite has only local addresses, so the inviter or another member must be running on the same network.", searchHint
 	case chat.BarrierSearchOff:
 		return "This node does not search for members in other networks.", searchHint
 	case chat.BarrierInviterOff:
