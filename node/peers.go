@@ -188,6 +188,7 @@ func (n handler) PeerUp(d ordering.DeviceKey, hello wire.Hello) {
 	n.host.Notify(chat.Changes{Node: true})
 	n.recognizer().PeerUp(d)
 	n.cache.PeerUp(d)
+	n.eraser.PeerUp()
 	n.cache.ScheduleLimitCheck()
 }
 

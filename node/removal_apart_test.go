@@ -515,6 +515,39 @@ func TestDevicesThatUnlinkedEachOtherAreToldAndCanBeInvitedBack(t *testing.T) {
 	})
 }
 
+func TestFinalDeletionByARemovedAdministratorErasesNothing(t *testing.T) {
+	t.Parallel()
+	for _, isRemoved := range []bool{true, false} {
+		inVirtualTime(t, func(t *testing.T) {
+			all := acquainted(t, "Ana", "Bob", "Cid")
+			ana, bob, cid := all[0], all[1], all[2]
+			ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Bob"))
+			cid.tell("the door code")
+			time.Sleep(time.Minute)
+			id := bob.withText("the door code").ID
+			switchOff(all...)
+			time.Sleep(time.Hour)
+			if isRemoved {
+				ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob")) })
+			}
+			switchOn(bob, cid)
+			time.Sleep(time.Minute)
+			must(bob.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindDeleted, ReplyTo: id}))(t)
+			time.Sleep(time.Minute)
+			if slices.Contains(cid.said(), "the door code") {
+				t.Fatal("the message is still shown")
+			}
+			switchOff(bob)
+			switchOn(ana)
+			time.Sleep(time.Minute)
+			row := must(cid.Node.history.Row(t.Context(), cid.inner(), id))(t)
+			if isShown := slices.Contains(cid.said(), "the door code"); isShown != isRemoved || row.Line.Empty() == isRemoved {
+				t.Errorf("removed: %t, shown: %t, erased: %t", isRemoved, isShown, row.Line.Empty())
+			}
+		})
+	}
+}
+
 func TestAdministratorDoesNotBringBackItsOwnRemovedDevice(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

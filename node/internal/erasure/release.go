@@ -59,7 +59,7 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 			waits = true // following the offer would bring the message back
 		case roomview.IsVoidDeletion(&d, &of, overruled):
 			waits = true // the entry that overrules it may be overruled in turn
-		case d.Index == 0:
+		case d.Index == 0, x.awaitsElder(r.View(), &d) && !of.Line.Empty():
 			waits = true
 			err := errors.Join(x.anticipate(ctx, &d, &of), x.collectRetracted(ctx, r, &d, &of, released))
 			if err != nil {
