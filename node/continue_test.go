@@ -207,6 +207,25 @@ func TestOfferOfANewComputerArrivesThroughAFollowerWhomTheFinderHasRemoved(t *te
 	})
 }
 
+func TestFollowerWhomTheFinderHasRemovedGetsTheLastMessagesOfTheOldRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		finder, bob, cid := nodes[0], nodes[1], nodes[2]
+		bob.workAlone(func() { bob.continues("Ana") })
+		cid.workAlone(func() { cid.tell("before the removal") })
+		switchOn(finder, cid)
+		finder.expel(bob, cid)
+		time.Sleep(meetingTime)
+		cid.tell("after the removal")
+		switchOff(finder)
+
+		switchOn(bob)
+		cid.follows()
+		bob.untilSays("before the removal", "after the removal")
+	})
+}
+
 func TestRemovedMemberCannotPassOnAnOfferThatKeepsItsRemover(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -356,7 +356,7 @@ func (n handler) ServeFetch(
 	req wire.FetchRequest,
 	send func(ordering.Run) error,
 ) (more bool, err error) {
-	if r := n.rooms.Room(req.Room); r != nil && n.isUnlistedMember(d, r) {
+	if r := n.rooms.Room(req.Room); r != nil && (n.isUnlistedMember(d, r) || following.IsCutOff(ctx, n.rooms, r, d)) {
 		return r.ServeFetch(ctx, d, req, send)
 	}
 	if r := n.roomFor(d, req.Room); r != nil {
@@ -413,6 +413,9 @@ func (n handler) ServeFinals(
 }
 
 func (n handler) ServeKeys(ctx context.Context, d ordering.DeviceKey, req wire.KeysRequest) wire.KeysReply {
+	if r := n.rooms.Room(req.Room); r != nil && following.IsCutOff(ctx, n.rooms, r, d) {
+		return r.ServeKeys(ctx, d, req)
+	}
 	if r := n.roomFor(d, req.Room); r != nil && r.View().Member[d] { // mailboxes never get keys (M1)
 		return r.ServeKeys(ctx, d, req)
 	}

@@ -1,5 +1,6 @@
 // Package following does the work that keeps a successor and the room that it continues together, once this device is in both
-// (docs/protocol/continuing.md#following). It passes the offer on, and repeats the removals that the offer has missed.
+// (docs/protocol/continuing.md#following). It passes the offer on, repeats the removals that the offer has missed, and
+// completes the old room for a member whom a lost computer has removed from it.
 package following
 
 import (
@@ -23,16 +24,24 @@ type Follower struct {
 	rooms *registry.Registry
 
 	informed map[deviceIn]uint64 // the connection on which each device was last sent the offer
+	fetched  map[deviceIn]uint64 // the connection on which the old room was last fetched from each device
 	removed  map[deviceIn]bool   // the attempted removals, so that a decision without effect is not repeated
 }
 
 // New returns a Follower for a node's rooms.
 func New(h *host.Host, rooms *registry.Registry) *Follower {
-	return &Follower{host: h, rooms: rooms, informed: make(map[deviceIn]uint64), removed: make(map[deviceIn]bool)}
+	return &Follower{
+		host:     h,
+		rooms:    rooms,
+		informed: make(map[deviceIn]uint64),
+		fetched:  make(map[deviceIn]uint64),
+		removed:  make(map[deviceIn]bool),
+	}
 }
 
 // Update does the work that is due for the successor of old. Call it after each change of the rooms or the connections.
 func (f *Follower) Update(ctx context.Context, old, successor *replica.Room) error {
 	f.passOfferOn(old, successor)
+	f.fetchIfCutOff(ctx, old, successor)
 	return f.repeatRemovals(ctx, old, successor)
 }

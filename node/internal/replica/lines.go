@@ -428,8 +428,7 @@ func (ls *lines) keysDue() time.Time {
 	return due
 }
 
-// AskKeys requests the missing room keys that are due. In the background it tries one connected member after
-// another until it has them all.
+// AskKeys requests the missing room keys that are due from the connected members.
 func (ls *lines) AskKeys(now time.Time) {
 	ls.AskAt = now.Add(KeysEvery)
 	var ids []ordering.KeyID
@@ -439,7 +438,11 @@ func (ls *lines) AskKeys(now time.Time) {
 			w.At, w.Pause = now.Add(w.Pause), backoff.Double(w.Pause, maxKeyRetryDelay)
 		}
 	}
-	peers := slices.DeleteFunc(ls.state.core.Connected(), ls.state.core.Graph().IsMailbox)
+	ls.askKeysOf(slices.DeleteFunc(ls.state.core.Connected(), ls.state.core.Graph().IsMailbox), ids)
+}
+
+// askKeysOf asks one peer after another for room keys, in the background, until it has them all.
+func (ls *lines) askKeysOf(peers []ordering.DeviceKey, ids []ordering.KeyID) {
 	ls.Host.Go(func(ctx context.Context) {
 		for _, d := range peers {
 			if len(ids) == 0 {

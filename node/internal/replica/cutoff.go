@@ -1,0 +1,92 @@
+package replica
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+	"tertulia/p2p/wire"
+)
+
+// A computer that was left behind may remove a member from the old room, which then takes no part in its exchange. That member
+// fetches the room's last messages from the other followers instead (docs/protocol/continuing.md#following).
+
+// maxFollowerFetches limits the requests to one follower on one connection. The next connection continues.
+const maxFollowerFetches = 64
+
+// WasRemovedByLeftBehind reports whether the removal of d was written by a device that the user has left behind.
+func (r *Room) WasRemovedByLeftBehind(ctx context.Context, d ordering.DeviceKey) bool {
+	if v := r.View(); !v.IsContinued() || v.Member[d] && d != r.Host.Device {
+		return false
+	}
+	remover, _ := Inspect(ctx, r, func(c *core.Core) ordering.DeviceKey { // zero while the room is stopping
+		removal, isRemoved := c.Graph().Removal(d)
+		if !isRemoved && d == r.Host.Device {
+			return r.View().Remover // the removal was shown, and is not in the graph
+		}
+		return removal.Origin.Device
+	})
+	return r.View().HasLeftBehind(remover)
+}
+
+// FetchFromFollower fetches the entries that d has and this device lacks, and then their room keys.
+func (r *Room) FetchFromFollower(ctx context.Context, d ordering.DeviceKey) error {
+	var unknown []ordering.Origin
+	var asked ordering.Vector
+	for range maxFollowerFetches {
+		have, err := Inspect(ctx, r, func(c *core.Core) ordering.Vector { return c.Graph().Have().Clone() })
+		if err != nil {
+			return err
+		}
+		for _, o := range unknown {
+			if _, hasArrived := have[o]; !hasArrived {
+				have[o] = 0
+			}
+		}
+		if maps.Equal(have, asked) {
+			break
+		}
+		asked = have
+		more, err := r.fetchAfter(ctx, d, have)
+		if err != nil {
+			return err
+		}
+		unknown = append(unknown, more...)
+	}
+	return r.calls.post(ctx, func() {
+		ids := slices.Collect(maps.Keys(r.lines.Wanted))
+		r.lines.askKeysOf([]ordering.DeviceKey{d}, ids[:min(len(ids), wire.MaxRoomKeys)])
+	})
+}
+
+// fetchAfter passes the runs that d has beyond have to the core. It returns the chains that they depend on and that have lacks.
+func (r *Room) fetchAfter(ctx context.Context, d ordering.DeviceKey, have ordering.Vector) (unknown []ordering.Origin, err error) {
+	req := wire.FetchRequest{Room: r.ID}
+	for origin, seq := range have {
+		req.Wants = append(req.Wants, ordering.Want{Origin: origin, After: seq})
+	}
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+	_, err = r.Host.Net.Fetch(ctx, d, req, func(run ordering.Run) error {
+		v, err := r.transfers.verify(run)
+		if err != nil {
+			return err
+		}
+		for _, e := range run.Entries {
+			for _, dep := range e.Deps {
+				if _, isKnown := have[dep.Origin]; !isKnown && !slices.Contains(unknown, dep.Origin) {
+					unknown = append(unknown, dep.Origin)
+				}
+			}
+		}
+		return r.calls.do(ctx, func() error {
+			if !r.broken {
+				r.transfers.refused(r.core.Salvage(r.Host.Now(), v))
+			}
+			return nil
+		})
+	})
+	return unknown, err
+}
