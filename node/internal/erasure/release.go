@@ -44,6 +44,10 @@ func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []storage.Row) (waits bool, err error) {
 	var texts []storage.Row
 	released := make(ordering.Released)
+	awaitsElder := make(map[ordering.EntryID]bool)
+	for _, d := range deletions { // first, so that overruled includes the decisions of the elders that are no longer awaited
+		awaitsElder[d.ID] = x.awaitsElder(ctx, r, &d)
+	}
 	overruled, err := overruledAmong(ctx, r, deletions)
 	if err != nil {
 		return false, err
@@ -59,7 +63,7 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 			waits = true // following the offer would bring the message back
 		case roomview.IsVoidDeletion(&d, &of, overruled):
 			waits = true // the entry that overrules it may be overruled in turn
-		case d.Index == 0, x.awaitsElder(r.View(), &d) && !of.Line.Empty():
+		case d.Index == 0, !of.Line.Empty() && awaitsElder[d.ID]:
 			waits = true
 			err := errors.Join(x.anticipate(ctx, &d, &of), x.collectRetracted(ctx, r, &d, &of, released))
 			if err != nil {
