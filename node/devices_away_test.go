@@ -399,6 +399,33 @@ func TestUnlinkedDeviceCannotChangeItsOwnersNameOrPicture(t *testing.T) {
 	})
 }
 
+func TestUnlinkedDeviceDoesNotCountItsReplacementAsARecipient(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop, bob)
+		direct, _ := laptop.writeTo("Bob", "hello")
+		bob.untilDirect(direct, chat.WaitRequest, "hello")
+		bob.succeeds(bob.AnswerRequest(t.Context(), direct, true))
+		time.Sleep(meetingTime)
+		switchOff(bob)
+		rooms := []string{laptop.state(lobby).ID, direct}
+		for _, room := range rooms {
+			must(laptop.Send(t.Context(), chat.Draft{Room: room, Text: "undelivered"}))(t)
+		}
+		time.Sleep(meetingTime)
+		desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
+		time.Sleep(time.Minute)
+		for _, room := range rooms {
+			for _, m := range must(laptop.Page(t.Context(), chat.PageQuery{Room: room}))(t).Messages {
+				if m.Text == "undelivered" && m.Received != 1 {
+					t.Errorf("in %s, %d computers are said to have the message", laptop.state(room).Name, m.Received)
+				}
+			}
+		}
+	})
+}
+
 func TestWhatADeviceWritesAfterItsUnlinkingIsMarked(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

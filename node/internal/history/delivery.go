@@ -125,7 +125,7 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 	// if View.Delivered covers it. A linked device counts as another member only in a room that never had other people.
 	writer := row.ID.Origin.Device
 	linked := v.FirstOf(writer) == v.FirstOf(v.Origin.Device) || h.people.Linked.Has(writer) ||
-		v.IsFormerOwnDevice(writer)
+		v.HasSameOwner(writer)
 	isOutside := !v.Self && len(v.Member) > 0 // this device has gone, so even one member may be another person
 	mayHaveAudience := v.EverHadAudience() || isOutside || v.Room.State == chat.Joining
 	own := writer == v.Origin.Device || mayHaveAudience && linked

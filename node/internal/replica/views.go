@@ -398,11 +398,13 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 	case sameHeld:
 		v.Held, v.HeldBy = old.Held, old.HeldBy
 	case v.EverHadAudience() || v.Meta.State == string(chat.Joining):
-		vs.state.core.SetLinked(append(v.LinkedDevices(vs.People.Linked.Has), v.FormerOwnDevices()...))
+		// An unlinked device has no device book any more, and is grouped with no member.
+		isOwn := func(d ordering.DeviceKey) bool { return vs.People.Linked.Has(d) || v.HasSameOwner(d) }
+		vs.state.core.SetLinked(append(v.LinkedDevices(isOwn), v.FormerOwnDevices()...))
 		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
 			// The author's own devices do not count as recipients, even before they have named their owner in the room.
 			// Nor does a device that is about to leave.
-			if vs.People.Linked.Has(d) || v.HasDeparted(d) || vs.withdrawals.has(d) {
+			if isOwn(d) || v.HasDeparted(d) || vs.withdrawals.has(d) {
 				d = v.Origin.Device
 			}
 			return v.FirstOf(d)

@@ -214,12 +214,14 @@ func (v *View) GivenUpDevicesWith(d ordering.DeviceKey) (devices []ordering.Devi
 	return devices
 }
 
-// IsFormerOwnDevice reports whether d is another device of this device's person that is no longer a member.
-func (v *View) IsFormerOwnDevice(d ordering.DeviceKey) bool {
+// HasSameOwner reports whether d is another device of this device's person. Either may be a former member.
+func (v *View) HasSameOwner(d ordering.DeviceKey) bool {
 	own, known := v.Authors.Owner(v.Origin.Device)
-	isOtherNonMember := d != v.Origin.Device && !v.Member[d]
-	return known && isOtherNonMember && v.Authors.IsOwnDevice(d, own.Person)
+	return known && d != v.Origin.Device && v.Authors.IsOwnDevice(d, own.Person)
 }
+
+// IsFormerOwnDevice reports whether d is another device of this device's person that is no longer a member.
+func (v *View) IsFormerOwnDevice(d ordering.DeviceKey) bool { return !v.Member[d] && v.HasSameOwner(d) }
 
 // FormerOwnDevices returns the devices for which [View.IsFormerOwnDevice] is true.
 func (v *View) FormerOwnDevices() (list []ordering.DeviceKey) {
