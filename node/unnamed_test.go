@@ -165,6 +165,39 @@ func TestUnnamedMemberSaysThatAnInviteIsUsedUp(t *testing.T) {
 	})
 }
 
+func TestMemberThatGetsARequestTogetherWithTheEndOfItsInviteAnswersIt(t *testing.T) {
+	t.Parallel()
+	for _, reason := range []chat.WaitReason{chat.WaitUsedUp, chat.WaitRevoked} {
+		inVirtualTime(t, func(t *testing.T) {
+			all := acquainted(t, "Ana", "Bob", "Cid", "Dan")
+			ana, bob, cid := all[0], all[1], all[2]
+			rule(chat.RuleAsk, true, all...)
+			switchOff(cid, all[3])
+			time.Sleep(time.Minute)
+			link := ana.invite(chat.InviteOptions{Uses: 1, Expires: time.Hour})
+			time.Sleep(meetingTime)
+			first, second := asksThrough(t, "First", bob, link), asksThrough(t, "Second", bob, link)
+			ana.untilNewcomers(2)
+			switchOff(first, second)
+			time.Sleep(2 * time.Hour)
+			if reason == chat.WaitUsedUp {
+				ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "First"))
+			} else {
+				ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Dan"))
+			}
+			switchOff(ana, bob)
+			meetBriefly(ana, cid)
+
+			switchOn(cid, second)
+			second.host.Net.Meet(cid.Addrs())
+			time.Sleep(2 * time.Minute)
+			if got := second.state(lobby).Waiting.Reason; got != reason {
+				t.Errorf("the guest waits for %q, want %q", got, reason)
+			}
+		})
+	}
+}
+
 func TestMemberAnswersNoCallForAnInviteThatItDoesNotKnow(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

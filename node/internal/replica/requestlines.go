@@ -203,11 +203,9 @@ func (b *requestBook) take(e *ordering.Entry, p *ordering.Payload, g *dag.Graph)
 	switch {
 	case x.cameTooLate(g):
 		x.ends = x.written.Add(RequestGrace)
-	case at < 0 && old == nil:
-		return
-	case at < 0: // the invite was revoked, but the newcomer must still learn of a refusal
+	case at < 0 && old != nil: // the invite is revoked or used up, and the newcomer must still learn that
 		x.ends = old.ends
-	case invites[at].ExpiresMS > 0:
+	case at >= 0 && invites[at].ExpiresMS > 0:
 		x.ends = time.UnixMilli(invites[at].ExpiresMS).Add(GraceOf(x.waits))
 	default:
 		x.ends = x.written.Add(RequestGrace)
