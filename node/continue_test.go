@@ -226,6 +226,35 @@ func TestFollowerWhomTheFinderHasRemovedGetsTheLastMessagesOfTheOldRoom(t *testi
 	})
 }
 
+func TestRestoredAuthorOfAnOfferWhomTheFinderHasRemovedFollowsAndLosesNothing(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		finder, bob, cid := all[0], all[1], all[2]
+		backup := bob.backup()
+		switchOff(finder)
+		bob.continues("Ana")
+		switchOff(bob)
+		switchOn(finder)
+		finder.expel(bob, cid)
+		switchOff(finder)
+		switchOn(bob)
+		cid.follows()
+		cid.tell("in the successor")
+		time.Sleep(meetingTime)
+		switchOff(cid)
+
+		bob = bob.restoredFrom(backup)
+		bob.tell("after the restore")
+		switchOn(cid)
+		time.Sleep(meetingTime)
+		bob.follows()
+		for _, r := range []*rig{bob, cid} {
+			r.untilSays("after the restore", "in the successor")
+		}
+	})
+}
+
 func TestRemovedMemberCannotPassOnAnOfferThatKeepsItsRemover(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -25,21 +24,28 @@ func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, 
 	return slices.ContainsFunc(v.Followed, keepsDevice) && !v.HasLeftBehind(d) && old.WasRemovedByLeftBehind(ctx, d)
 }
 
-// fetchIfCutOff fetches old from each connected follower, once per connection, if this device is cut off from it.
+// fetchFrom identifies a fetch by the connection and the follower's instance, which is new after a restore.
+type fetchFrom struct {
+	session uint64
+	origin  ordering.Origin
+}
+
+// fetchIfCutOff fetches old from each connected follower, once per connection, if that follower or this device is cut off from it.
 func (f *Follower) fetchIfCutOff(ctx context.Context, old, successor *replica.Room) {
-	if !old.View().Removed {
-		return
-	}
-	v := successor.View()
-	for d, peer := range f.host.Connections.Where(func(host.Peer) bool { return true }) {
-		_, hasFollowed := v.Chains[d]
+	for _, follower := range successor.View().Order.Replicas {
+		d := follower.Origin.Device
 		at := deviceIn{successor.ID, d}
-		if !hasFollowed || !v.Member[d] || f.fetched[at] == peer.Session || !old.WasRemovedByLeftBehind(ctx, f.host.Device) {
+		fetch := fetchFrom{f.host.Connections.SessionOf(d), follower.Origin}
+		if fetch.session == 0 || f.fetched[at] == fetch {
 			continue
 		}
-		f.fetched[at] = peer.Session
+		isCutOffHere := old.View().Removed && successor.View().Member[d] && IsCutOff(ctx, f.rooms, old, f.host.Device)
+		if !isCutOffHere && !IsCutOff(ctx, f.rooms, old, d) {
+			continue
+		}
+		f.fetched[at] = fetch
 		f.host.Go(func(ctx context.Context) {
-			if err := old.FetchFromFollower(ctx, d); err != nil {
+			if err := old.FetchFromFollower(ctx, follower.Origin); err != nil {
 				old.Log.Debug("the fetch from a follower ended early", "peer", f.rooms.NameOf(d), "err", err)
 			}
 		})

@@ -23,9 +23,9 @@ type Follower struct {
 	host  *host.Host
 	rooms *registry.Registry
 
-	informed map[deviceIn]uint64 // the connection on which each device was last sent the offer
-	fetched  map[deviceIn]uint64 // the connection on which the old room was last fetched from each device
-	removed  map[deviceIn]bool   // the attempted removals, so that a decision without effect is not repeated
+	informed map[deviceIn]uint64    // the connection on which each device was last sent the offer
+	fetched  map[deviceIn]fetchFrom // the last fetch of the old room from each device
+	removed  map[deviceIn]bool      // the attempted removals, so that a decision without effect is not repeated
 }
 
 // New returns a Follower for a node's rooms.
@@ -34,7 +34,7 @@ func New(h *host.Host, rooms *registry.Registry) *Follower {
 		host:     h,
 		rooms:    rooms,
 		informed: make(map[deviceIn]uint64),
-		fetched:  make(map[deviceIn]uint64),
+		fetched:  make(map[deviceIn]fetchFrom),
 		removed:  make(map[deviceIn]bool),
 	}
 }

@@ -4,27 +4,24 @@ import (
 	"context"
 	"slices"
 
-	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
 )
 
-// passOfferOn sends the offer of successor to the connected devices that it leaves behind, and to those that have yet to
-// follow it.
+// passOfferOn sends the offer of successor to the connected devices that it leaves behind, and to the members that lack
+// successor: they have yet to follow, or were restored from an older backup.
 func (f *Follower) passOfferOn(old, successor *replica.Room) {
 	v := successor.View()
 	offer := old.View().OfferOf(successor.ID, v.Creator())
 	if offer == nil {
 		return
 	}
-	for d, peer := range f.host.Connections.Where(func(host.Peer) bool { return true }) {
-		_, hasFollowed := v.Chains[d]
-		isAwaited := v.Member[d] && !hasFollowed
-		isLeftBehind := !v.Member[d] && slices.Contains(offer.Without, d)
+	for d, peer := range f.host.Connections.Unaware(successor.ID) {
+		isConcerned := v.Member[d] || slices.Contains(offer.Without, d)
 		at := deviceIn{successor.ID, d}
-		if f.informed[at] == peer.Session || !isAwaited && !isLeftBehind {
+		if f.informed[at] == peer.Session || !isConcerned {
 			continue
 		}
 		f.informed[at] = peer.Session

@@ -11,7 +11,7 @@ import (
 )
 
 // A computer that was left behind may remove a member from the old room, which then takes no part in its exchange. That member
-// fetches the room's last messages from the other followers instead (docs/protocol/continuing.md#following).
+// and the other followers fetch the room's last messages from each other instead (docs/protocol/continuing.md#following).
 
 // maxFollowerFetches limits the requests to one follower on one connection. The next connection continues.
 const maxFollowerFetches = 64
@@ -31,9 +31,10 @@ func (r *Room) WasRemovedByLeftBehind(ctx context.Context, d ordering.DeviceKey)
 	return r.View().HasLeftBehind(remover)
 }
 
-// FetchFromFollower fetches the entries that d has and this device lacks, and then their room keys.
-func (r *Room) FetchFromFollower(ctx context.Context, d ordering.DeviceKey) error {
-	var unknown []ordering.Origin
+// FetchFromFollower fetches the entries that a follower has and this device lacks, and then their room keys.
+func (r *Room) FetchFromFollower(ctx context.Context, follower ordering.Origin) error {
+	d := follower.Device
+	unknown := []ordering.Origin{follower}
 	var asked ordering.Vector
 	for range maxFollowerFetches {
 		have, err := Inspect(ctx, r, func(c *core.Core) ordering.Vector { return c.Graph().Have().Clone() })
