@@ -27,6 +27,9 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	if v := r.View(); v.RefusesToAdmit(req.Origin.Device) || v.HasLeftBehind(req.Origin.Device) {
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
 	}
+	if n.rooms.IsUnlinkedFromMember(r.View(), req.Origin.Device) {
+		return wire.JoinReply{Refused: wire.RefusedNotMember}
+	}
 	if req.Declined {
 		if r.View().IsAdmin(d) {
 			n.desk.Decline(ctx, req)

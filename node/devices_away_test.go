@@ -426,6 +426,29 @@ func TestUnlinkedDeviceDoesNotCountItsReplacementAsARecipient(t *testing.T) {
 	})
 }
 
+func TestUnlinkedDeviceDoesNotGetIntoANewerGroupOfItsOwner(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
+		time.Sleep(meetingTime)
+		market := must(bob.CreateRoom(t.Context(), "market", chat.Lamport))(t).ID
+		link := must(bob.Invite(t.Context(), chat.InviteOptions{Room: market}))(t)
+		must(desk.JoinRoom(t.Context(), link))(t)
+		desk.untilInside(market)
+		time.Sleep(meetingTime)
+		switchOff(desk, bob)
+
+		laptop.workAlone(func() { must(laptop.JoinRoom(t.Context(), link))(t) })
+		switchOn(laptop, bob)
+		time.Sleep(time.Minute)
+		if bob.rooms.Room(must(invite.Parse(link, time.Now()))(t).Room).View().Member[laptop.device()] {
+			t.Error("the unlinked device is a member")
+		}
+	})
+}
+
 func TestWhatADeviceWritesAfterItsUnlinkingIsMarked(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -182,6 +182,19 @@ func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]bool {
 	return unlinked
 }
 
+// IsUnlinkedFromMember reports whether another room shows that d's owner has removed d, and that person is a member of the room
+// of v on another device. d still has the person's key, and would pass for that member.
+func (g *Registry) IsUnlinkedFromMember(v *roomview.View, d ordering.DeviceKey) bool {
+	if !v.Unlinked.Has(d) {
+		return false
+	}
+	return slices.ContainsFunc(g.All(), func(r *replica.Room) bool {
+		owner, isKnown := r.View().Authors.Owner(d)
+		isOtherDevice := func(other ordering.DeviceKey) bool { return other != d }
+		return isKnown && slices.ContainsFunc(v.MembersOf(owner.Person), isOtherDevice)
+	})
+}
+
 // WasRemoved reports whether any room lists d as removed.
 func (g *Registry) WasRemoved(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(g.All(), func(r *replica.Room) bool {
