@@ -142,7 +142,7 @@ func TestGuestThatWasAdmittedAfterWithdrawingLeavesThroughAnUnnamedMember(t *tes
 				kinds = append(kinds, m.Kind)
 			}
 		}
-		if !slices.Equal(kinds, []chat.Kind{chat.KindLeft}) {
+		if !slices.Equal(kinds, []chat.Kind{chat.KindJoined, chat.KindLeft}) {
 			t.Errorf("the guest has the lines %v", kinds)
 		}
 	})

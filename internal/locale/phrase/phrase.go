@@ -32,7 +32,7 @@ const (
 	Unblock        = "Unblock"
 	Blocked        = "blocked"
 	BlockTitle     = "Block {{.Name}}?"
-	BlockAbout     = "Blocked people cannot message you, and what they write in groups is hidden. They are not told, but may guess it, because your direct conversation shows you as away. Your other devices block them too."
+	BlockAbout     = "Blocked people cannot message you, and what they write in groups is hidden. They are not told, but may guess it, because their direct messages are not delivered. Your other devices block them too."
 	BlockedPeople  = "Blocked people"
 	BlockedMessage = "Message of a blocked person"
 	Reveal         = "Show"

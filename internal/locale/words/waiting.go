@@ -258,7 +258,7 @@ func RoomWaiting(r *chat.Room) string {
 		return text + "Your file is downloaded after that."
 	case len(names) == 0 && hasMessage && r.Online > 1:
 		return text + "Your last message has not been delivered, although you are both online. " +
-			"They may have left every room that you shared, and then get no request from you. " +
+			"They may not take requests from you, or may have deleted every room that you shared. " +
 			"If a request from another computer of yours has arrived first, that one must be accepted. " + refusalRule
 	case len(names) == 0:
 		return text + "Your messages are saved, and sent when you are both online, " +

@@ -33,7 +33,7 @@ func TestPendingDirectRequestTextSaysWhereMessagesAreDelivered(t *testing.T) {
 	online := []chat.Mailbox{{Name: "pi", Online: true}}
 	away := []chat.Mailbox{{Name: "pi"}}
 	refused := "Your last message has not been delivered, although you are both online. " +
-		"They may have left every room that you shared, and then get no request from you. " +
+		"They may not take requests from you, or may have deleted every room that you shared. " +
 		"If a request from another computer of yours has arrived first, that one must be accepted. " + refusalRule
 	for want, r := range map[string]chat.Room{
 		"What you write goes to the mailbox pi.":                        {Online: 1, Mailboxes: online},

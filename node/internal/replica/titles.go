@@ -95,13 +95,16 @@ func (o *outbox) hasWithdrawn() bool {
 	return o.leaving.isHidden() && len(v.Authors[o.Host.Device]) == 0
 }
 
-// leftLines returns a "left" line for each person who writes from this device.
+// leftLines returns a "left" line for each person who writes from this device. A device that has withdrawn has no "joined"
+// line yet, and gets that too.
 func (o *outbox) leftLines() (says []*PendingEntry) {
 	if o.People.Linked.LeftElsewhere(o.ID) { // a linked device already wrote the lines
 		return nil
 	}
 	authors := o.View().Authors[o.Host.Device]
-	if own, ok := o.People.Profile(); ok && o.hasWithdrawn() { // the line tells the administrator why nobody came
+	if own, ok := o.People.Profile(); ok && o.hasWithdrawn() { // both lines together tell the administrator why nobody came
+		id := ownJoinedID(o.People, own.Name)
+		says = append(says, o.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
 		authors = []storage.Author{{Person: own.Person, Name: own.Name}}
 	}
 	for _, a := range authors {
