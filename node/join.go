@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 
 	"tertulia/chat"
 	"tertulia/node/devicebook"
@@ -116,6 +117,9 @@ func (n *Node) joinRoom(ctx context.Context, link string) (chat.Room, error) {
 	if err != nil {
 		return room, err
 	}
+	if err := n.host.Store.Put(ctx, host.SettingWithdrawn+room.ID, nil); err != nil {
+		return room, err
+	}
 	id, _ := devicebook.ID(room.ID)
 	r := n.rooms.Room(id)
 	if r != nil && unusable == nil && room.State == chat.Joined {
@@ -211,7 +215,10 @@ func (n *Node) leave(r *replica.Room) error {
 		err = n.devices.Left(ctx, r.ID, chosenAt)
 	}
 	if err == nil && hasNoCopy && r.HasPendingLeave() { // the device may fetch the history, but only in order to leave
-		err = r.PostponeDeletion(ctx, n.host.Now().Add(maxPostponement))
+		err = errors.Join(
+			r.PostponeDeletion(ctx, n.host.Now().Add(maxPostponement)),
+			n.host.Store.Put(ctx, host.SettingWithdrawn+r.ID.String(), []byte{1}),
+		)
 	}
 	return err
 }

@@ -293,6 +293,7 @@ func (n handler) SharedRooms(d ordering.DeviceKey, rooms []ordering.RoomID, name
 	})
 	if ok {
 		n.rooms.ReconcileAll()
+		n.leaveWithdrawnRooms(d, rooms)
 		n.directs.Wake()
 		n.phones.Wake()
 		n.host.Notify(chat.Changes{Node: true}) // a member is online only in the groups that it shares

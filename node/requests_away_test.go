@@ -273,6 +273,29 @@ func TestCancelledJoinRequestIsWithdrawnAtTheNextMeeting(t *testing.T) {
 	})
 }
 
+func TestNewcomerThatIsAcceptedAfterDeletingItsRequestLeavesAtTheNextMeeting(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, _ := askedAtBob(t, chat.InviteOptions{})
+		meetBriefly(bob, ana)
+		carla.workAlone(func() { carla.succeeds(carla.LeaveRoom(t.Context(), lobby)) })
+		meetBriefly(carla, bob)
+		carla.workAlone(func() {
+			carla.until("the request is deleted", func() bool { return carla.rooms.RoomCount() == 0 })
+		})
+
+		switchOn(ana)
+		ana.acceptsCarla()
+		ana.wantMembers(3)
+		switchOn(carla)
+		carla.host.Net.Meet(ana.Addrs())
+		time.Sleep(time.Minute)
+		ana.wantMembers(2)
+		carla.wantNoRooms()
+		carla.until("the room is deleted again", func() bool { return carla.rooms.RoomCount() == 0 })
+	})
+}
+
 func TestNewcomerThatAsksAgainDuringItsWithdrawalIsNotRefused(t *testing.T) {
 	t.Parallel()
 	for _, delay := range []time.Duration{0, time.Millisecond, 100 * time.Millisecond, time.Second, 3 * time.Second} {

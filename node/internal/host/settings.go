@@ -36,6 +36,7 @@ const (
 	SettingMailed   = "mailed/"   // + room id: like SettingHeld, for mailboxes
 	SettingHeldBy   = "held-by/"  // + room id: like SettingHeld, for each device: pairs of a device key and a vector
 
+	SettingWithdrawn      = "withdrawn "       // + room id: set if the user has cancelled the last request to join; survives the deletion
 	SettingDeletedMembers = "deleted members " // + room id: digests of the devices of a deleted group, as JSON; survives the deletion
 
 	SettingAttestations = "attestations/" // + room id: the attestations that this node forwards
