@@ -24,6 +24,8 @@ const (
 	eagerFor      = time.Minute      // for this long, every attempt may be a full dial
 	recentFor     = 3 * time.Minute  // for this long, a peer has priority over those that left earlier
 	lateDialPause = 10 * time.Minute // pause between full dials after recentFor, if the budget allows them
+	// lateLocalDialPause is the same on the local network, where knocks reach every address.
+	lateLocalDialPause = 2 * time.Hour
 )
 
 // Budget is the allowance of all absent peers. The zero value is a full budget. It is safe for concurrent use.
@@ -113,16 +115,18 @@ func (s *Search) End() {
 }
 
 // Dial reports whether a full dial of cost bytes may be made now, and if so pays for it.
-func (s *Search) Dial(now time.Time, cost int) bool { return s.dial(now, cost, s.remote.allowance) }
+func (s *Search) Dial(now time.Time, cost int) bool {
+	return s.dial(now, cost, s.remote.allowance, lateDialPause)
+}
 
 // DialLocally is like Dial for a peer that has no address beyond the local network.
 func (s *Search) DialLocally(now time.Time, cost int) bool {
-	return s.dial(now, cost, s.local.allowance)
+	return s.dial(now, cost, s.local.allowance, lateLocalDialPause)
 }
 
 // dial pays for a full dial if it is due. The bucket's last third is reserved for first dials and early knocks, and its
 // second third for recently lost peers.
-func (s *Search) dial(now time.Time, cost int, from *allowance) bool {
+func (s *Search) dial(now time.Time, cost int, from *allowance, latePause time.Duration) bool {
 	if cost == 0 {
 		return true
 	}
@@ -131,7 +135,7 @@ func (s *Search) dial(now time.Time, cost int, from *allowance) bool {
 	reserve := bucketSize / 3
 	switch {
 	case absent > recentFor:
-		pause, reserve = lateDialPause, bucketSize*2/3
+		pause, reserve = latePause, bucketSize*2/3
 	case s.dialled.IsZero():
 		reserve = 0
 	case absent > eagerFor:

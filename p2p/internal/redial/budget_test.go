@@ -109,3 +109,12 @@ func TestFullDialsPauseFromTheFourthMinuteToTheTenth(t *testing.T) {
 		}
 	}
 }
+
+func TestLocalPeerGetsNoFullDialFromTheFourthMinuteForAnHour(t *testing.T) {
+	s := new(Budget).Begin(start)
+	for absent := time.Duration(0); absent < time.Hour; absent += 5 * time.Second {
+		if s.DialLocally(start.Add(absent), dialCost) && absent > recentFor {
+			t.Fatalf("the peer is dialled after %s", absent)
+		}
+	}
+}
