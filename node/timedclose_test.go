@@ -108,6 +108,33 @@ func TestATimedCloseWaitsForAnAbsentMemberWhoMayHaveVoted(t *testing.T) {
 	}
 }
 
+func TestATimedCloseDoesNotWaitForAMemberWhoHasMetAnotherSinceTheClosingTime(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		spec := lunch()
+		spec.Until = time.Now().Add(24 * time.Hour)
+		id := ana.openCard(spec)
+		cid.vote(id, 2)
+		time.Sleep(meetingTime)
+		switchOff(all...)
+		time.Sleep(25 * time.Hour)
+		meetBriefly(bob, cid)
+		written := func() uint64 { return bob.inner().View().OwnSeq }
+		switchOn(bob)
+		time.Sleep(time.Minute)
+		before := written()
+		time.Sleep(time.Hour)
+		if written() != before {
+			t.Error("a member keeps writing entries")
+		}
+		switchOn(ana)
+		time.Sleep(time.Minute)
+		ana.untilResult(id, 0, 1)
+	})
+}
+
 func TestATimedCloseWithMostPeopleOnlineWaitsOnlyForVotesThatCouldTurnIt(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {

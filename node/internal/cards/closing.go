@@ -11,6 +11,8 @@ import (
 	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
 	"tertulia/storage"
 )
 
@@ -21,6 +23,8 @@ const (
 	// adminCloseDelay is how long an administrator's node waits for the card's own node to close an overdue card,
 	// before closing the card itself.
 	adminCloseDelay = 5 * time.Second
+	// reportDelay is how long a poll must be overdue before its voters report that they have no more votes.
+	reportDelay = time.Minute
 	// longestWait caps every timer, because timers pause while a computer sleeps. It is also the retry delay
 	// after a failure.
 	longestWait = 30 * time.Second
@@ -122,6 +126,9 @@ func (k *Manager) runDueWork(
 	var work pendingWork
 	err := k.withRoomCards(ctx, r, func(t *roomCards) error { return k.findPendingWork(ctx, t, &work) })
 	k.setAwaitingFinal(r, work.waits)
+	if work.reports && err == nil {
+		err = r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindNull, nil, nil))
+	}
 	for _, d := range work.drafts {
 		author := ctx
 		if d.guest != nil {
@@ -144,9 +151,10 @@ func (k *Manager) runDueWork(
 
 // pendingWork collects the closing moves and results to send in one room, and the time of the next check.
 type pendingWork struct {
-	drafts []pendingDraft
-	next   time.Time
-	waits  bool // a closing move is not final yet
+	drafts  []pendingDraft
+	next    time.Time
+	waits   bool // a closing move is not final yet
+	reports bool // an empty entry is due; see [Manager.planReport]
 }
 
 // pendingDraft is a draft together with the phone user who writes it. guest is nil for a user of this node.
@@ -197,9 +205,10 @@ func (k *Manager) findPendingWork(ctx context.Context, t *roomCards, work *pendi
 
 // overdue is the state of an open card whose closing time has passed.
 type overdue struct {
-	collection *collection // nil unless this node has begun to close the card
-	mailboxes  []string    // names of the mailboxes that delay the close
-	members    []string    // names of the absent members that delay the close
+	collection  *collection // nil unless this node has begun to close the card
+	mailboxes   []string    // names of the mailboxes that delay the close
+	members     []string    // names of the absent members that delay the close
+	hasReported bool        // see [Manager.planReport]
 }
 
 // closeOverdue drafts the closing move of an overdue card, if this node may close the card and has fetched
@@ -214,6 +223,10 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 	var author *chat.Guest // a phone user who has also been served here
 	if phone := v.Phones.Find(b.message.ClientKey); phone != nil && !home && !v.Room.Admin {
 		author = k.guestOf(ctx, t, phone)
+	}
+	now.hasReported = before != nil && before.hasReported
+	if !home && !now.hasReported {
+		now.hasReported = k.planReport(v, b, work)
 	}
 	switch {
 	case !home && !v.Room.Admin && author == nil:
@@ -257,6 +270,22 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 		k.host.Notify(chat.Changes{Rooms: map[string]string{v.Room.ID: hex.EncodeToString(b.message.Place())}})
 	}
 	return now, nil
+}
+
+// planReport adds an empty entry to work if a poll is still open a while after its closing time, and this device has written
+// nothing since that time. Whoever gets the entry has all votes of this device, and need not wait for it (C7).
+func (k *Manager) planReport(v *roomview.View, b *board, work *pendingWork) (isPlanned bool) {
+	canBeClosed := v.Inside() && !v.IsContinued() && !b.isAbandoned(v)
+	hasWritten := !v.Wrote[k.host.Device].Before(b.Until())
+	if b.Opening().Type != chat.CardPoll || !canBeClosed || hasWritten {
+		return false
+	}
+	if due := b.Until().Add(reportDelay); k.host.Now().Before(due) {
+		work.at(due)
+		return false
+	}
+	work.reports = true
+	return true
 }
 
 // usernameFor returns the username under which the node writes on behalf of who. That is who's own name if the
