@@ -266,6 +266,21 @@ func TestDirectRequestArrivesForAMonthAfterItsRecipientHasDeletedTheGroup(t *tes
 	})
 }
 
+func TestPersonWhoHasLeftCanBeBlocked(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		bob.tell("rude")
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.SetBlocked(t.Context(), "", "Bob", true))
+		if !ana.withText("rude").Blocked {
+			t.Error("the message is not collapsed")
+		}
+	})
+}
+
 func TestDeletingAGroupWaitsUntilARequestToOneOfItsMembersHasArrived(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

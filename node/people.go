@@ -20,6 +20,9 @@ func (n *Node) SetBlocked(ctx context.Context, room, person string, blocked bool
 		return n.chooseBlock(ctx, keys[0], "")
 	}
 	c, err := n.rooms.ContactCalled(ctx, room, person)
+	if former, isFound := n.rooms.FormerMemberCalled(ctx, person); isFound && chat.CodeOf(err) == chat.CodeNotFound {
+		c, err = former, nil // their messages are still shown, and they can still request a direct conversation
+	}
 	if err != nil {
 		return err
 	}

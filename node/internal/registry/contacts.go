@@ -118,6 +118,25 @@ func (g *Registry) OwnsDevice(p ordering.PersonKey) bool {
 	return false
 }
 
+// FormerMemberCalled returns the owner of a former member's device, if exactly one has the given name or id.
+func (g *Registry) FormerMemberCalled(ctx context.Context, person string) (found Contact, isUnique bool) {
+	for _, r := range g.Readable(ctx) {
+		v := r.View()
+		for _, m := range v.Members {
+			owner, isKnown := v.Authors.Owner(m.Device)
+			isCalled := person == owner.Name || person == people.PersonOf(owner.Person, owner.Name).ID
+			if !m.Former || !isKnown || !isCalled {
+				continue
+			}
+			if found.Room != nil && found.Key != owner.Person {
+				return Contact{}, false
+			}
+			found = Contact{Key: owner.Person, Name: owner.Name, Room: r}
+		}
+	}
+	return found, found.Room != nil
+}
+
 // OwnerOf returns the owner of a device, if some room lists that person there under the given name.
 func (g *Registry) OwnerOf(d ordering.DeviceKey, name string) (storage.Author, bool) {
 	if g.UnlinkedDevices()[d] { // it may be stolen
