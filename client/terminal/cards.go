@@ -204,17 +204,21 @@ func (in *input) resolveCard(c *cards.Command, p *pane) *chat.Error {
 func (s *session) cardCommand(c *cards.Command, in input, room chat.Room) (show func(), err error) {
 	asked, err := c.Ask(s.ctx, s.node, chat.CardQuery{Room: room.ID, Username: s.cfg.Username}, in.argument)
 	var warnings map[string]string
-	if in.command == "/close" && s.console != nil { // a script cannot answer a warning
+	canAnswer := s.console != nil // a script gets the warning, but is not held up
+	if in.command == "/close" && (canAnswer || !s.cfg.JSON) {
 		warnings = closeWarnings(s.ctx, s.node, room.ID, s.cfg.Username)
 	}
 	return func() {
 		switch a, err := s.cards.Answer(asked); {
 		case err != nil:
 			s.refuse(in, err)
-		case a.Draft != nil && warnings[a.Draft.ReplyTo] != "" && s.cards.warnedOfClosing != a.Draft.ReplyTo:
+		case canAnswer && a.Draft != nil && warnings[a.Draft.ReplyTo] != "" && s.cards.warnedOfClosing != a.Draft.ReplyTo:
 			s.cards.warnedOfClosing = a.Draft.ReplyTo
 			s.print.status(Escape(warnings[a.Draft.ReplyTo]) + "To close all the same, repeat the command.")
 		case a.Draft != nil:
+			if warning := warnings[a.Draft.ReplyTo]; warning != "" && !canAnswer {
+				s.print.status(Escape(strings.TrimSpace(warning)))
+			}
 			if !s.cfg.JSON {
 				s.print.statusLines(a.Words)
 			}

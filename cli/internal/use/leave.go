@@ -74,6 +74,9 @@ arrived, or if a block holds back something that you sent. In a script, it never
 		isBlocked := was.Waiting.Reason == chat.WaitBlocked // the other person is not told
 		isAlone := was.State == chat.Joined && was.Members > 1 && was.Online == 1 && !isBlocked
 		switch {
+		case isAlone && was.Kind == chat.Direct:
+			env.Tell(fmt.Sprintf("You have left the conversation with %s, who is not online.", was.Name),
+				"They learn of it when this node next reaches them or a mailbox.")
 		case isAlone:
 			env.Tell(fmt.Sprintf("You have left %s. No other member is online.", was.Name),
 				"The members learn of it through the next member or mailbox that this node reaches.")

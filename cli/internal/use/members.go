@@ -134,6 +134,9 @@ func tellOfUnseenDecisions(env command.Env, devices []chat.Member) {
 
 // recoveryHint says who can continue a room without the computer of a removed voter.
 func recoveryHint(room string, members []chat.Member) string {
+	if !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator }) {
+		return fmt.Sprintf("If that computer will not return, any member can go on in a new room: tertulia rooms continue %.12s", room)
+	}
 	who := "the room's creator"
 	if slices.ContainsFunc(members, func(m chat.Member) bool { return m.Self && m.Creator }) {
 		who = "this node"

@@ -199,9 +199,10 @@ func TestRoleCommandsSayIfNothingWasChanged(t *testing.T) {
 }
 
 func TestRecoveryHintSelectsThisNodeOnlyForTheCreator(t *testing.T) {
-	for isCreator, want := range map[bool]string{
-		true:  "this node can go on without it: tertulia rooms recover --data ",
-		false: "the room's creator can go on without it: tertulia rooms recover ",
+	for creator, want := range map[string]string{
+		"n1":   "this node can go on without it: tertulia rooms recover --data ",
+		"n3":   "the room's creator can go on without it: tertulia rooms recover ",
+		"gone": "any member can go on in a new room: tertulia rooms continue --data ",
 	} {
 		n := apitest.New()
 		room, err := n.Room(t.Context(), chat.DefaultRoom)
@@ -209,12 +210,13 @@ func TestRecoveryHintSelectsThisNodeOnlyForTheCreator(t *testing.T) {
 			t.Fatal(err)
 		}
 		n.Answers.Members = []chat.Member{
-			{Name: "n1", PeerID: "P1", Self: true, Creator: isCreator},
+			{Name: "n1", PeerID: "P1", Self: true, Creator: creator == "n1"},
 			{Name: "n2", Title: "Bob", PeerID: "P2"},
+			{Name: "n3", PeerID: "P3", Creator: creator == "n3"},
 		}
 		n.Answers.Status = chat.Status{Rooms: []chat.RoomStatus{{ID: room.ID, Voters: []string{"n2"}}}}
 		_, _, errs := commands.Ask(t, n, "members", "remove", "lobby", "n2")
-		if !strings.Contains(errs, want) || strings.Contains(errs, "--data") != isCreator {
+		if !strings.Contains(errs, want) || strings.Contains(errs, "--data") != (creator != "n3") {
 			t.Errorf("the hint is %q, want %q", errs, want)
 		}
 	}

@@ -19,6 +19,6 @@ func Offer(o *chat.Offer) string {
 
 // WithoutCreator is the advice for a repair that only the creator's computer can make. It starts with a space.
 func WithoutCreator(room string) string {
-	return fmt.Sprintf(" (If the creator's computer is lost, any member can go on without it: "+
-		"tertulia rooms continue %.12s --without MEMBER)", room)
+	return fmt.Sprintf(" (Without the creator, any member can go on in a new room; "+
+		"for a lost computer, add --without MEMBER: tertulia rooms continue %.12s)", room)
 }

@@ -119,7 +119,8 @@ func removed(w chat.Waiting) string {
 			"To use this computer again, link it with an empty data directory."
 	}
 	if len(w.Members) == 0 {
-		return "You were removed from this room. To come back, ask an administrator for a new invite."
+		return "You were removed from this room. To come back, ask an administrator for a new invite. " +
+			"If none is left, ask a member to continue the room and to invite you."
 	}
 	who := List(w.Members)
 	return who + " removed you from this room. To come back, ask " + who + " for a new invite."

@@ -34,7 +34,7 @@ func TestVoteIsShownAsLateOnlyOnceCloseIsFinal(t *testing.T) {
 	}
 	c.Until = time.Unix(1, 0)
 	c.ClosedAt = c.Until
-	if warning := Of(&c, member).Warning; !strings.Contains(warning, "at its deadline") {
+	if warning := Of(&c, member).Warning; !strings.Contains(warning, "after its deadline") {
 		t.Errorf("the warning does not name the deadline: %q", warning)
 	}
 }

@@ -33,8 +33,10 @@ func (d *Dialogs) ShowInfo(room string, m *chat.Message) {
 				if err != nil || !s.Popup.Visible() {
 					return
 				}
-				if len(now.Earlier) != len(info.Earlier) || !slices.Equal(now.Parents, info.Parents) {
-					s.Hide() // reopen, since the dialog may be showing deleted text
+				hasSameTexts := len(now.Earlier) == len(info.Earlier) && slices.Equal(now.Parents, info.Parents)
+				hasSameStatus := rowview.InfoTextIn(kit.Lang(), &now, roomtext.RoomIn(d.Rooms(), room)) == words
+				if !hasSameTexts || !hasSameStatus {
+					s.Hide() // reopen, since the dialog may be showing deleted text or an outdated status
 					d.ShowInfo(room, m)
 				}
 			})
