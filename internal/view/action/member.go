@@ -117,8 +117,12 @@ func (s Set) ToggleBlock(p *chat.Person) Action {
 	return Action{ID: "block", Label: s.Lang.Tr(phrase.Block), Icon: IconBlock, Danger: true, Run: set}
 }
 
-// Manage returns what an administrator can do to m: give or take back the rights of an administrator, and remove it.
+// Manage returns what an administrator can do to m: give or take back the rights of an administrator, and remove it. Nobody can
+// remove the creator's computer, so any member can instead continue the group without it while it is away.
 func (s Set) Manage(r *chat.Room, members []chat.Member, m *chat.Member) []Action {
+	if m.Creator && !m.Self && m.State != chat.PeerConnected && !roster.MayDecide(members, m) {
+		return offered(s.Continue(r))
+	}
 	if m.Self || !roster.MayDecide(members, m) || !roomtext.MayWrite(r) {
 		return nil
 	}

@@ -71,14 +71,14 @@ func inviteOf(link string) Invite {
 	return Invite{link, l.Room.String(), string(name[:min(len(name), chat.MaxNameRunes)])}
 }
 
-// FirstInvite returns the first invite in passages that is not inside a spoiler.
-func FirstInvite(passages []markup.Passage) Invite {
+// FirstInvite returns the first invite in the passages of r that is not inside a spoiler, and that the reader has not followed.
+func (r *Row) FirstInvite(passages []markup.Passage) Invite {
 	for _, p := range passages {
 		for _, s := range p.Spans {
 			if !IsInvite(s.Link) || s.Emphasis&markup.Spoiler != 0 {
 				continue
 			}
-			if i := inviteOf(s.Link); i.Link != "" {
+			if i := inviteOf(s.Link); i.Link != "" && i.Room != r.Successor {
 				return i
 			}
 		}

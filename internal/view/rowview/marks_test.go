@@ -7,7 +7,9 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
+	"tertulia/node/invite"
 )
 
 func TestUndeliveredMessageIsMarkedOnceNoConfirmationCanCome(t *testing.T) {
@@ -36,5 +38,16 @@ func TestCollapsedResultHasNoHeading(t *testing.T) {
 	row.SetCard(locale.English, &m, &cardview.View{})
 	if row.Quote != (Quote{}) {
 		t.Errorf("the row quotes %+v", row.Quote)
+	}
+}
+
+func TestLinkToTheSuccessorThatIsOpenGetsNoButton(t *testing.T) {
+	link := invite.Link{Room: [32]byte{1}, Name: "club", Peers: []invite.Peer{{}}}
+	m := chat.Message{Kind: chat.KindText, Text: link.String()}
+	for _, continues := range [][]string{nil, {"old"}} {
+		row := MessageRange{Lang: locale.English, Room: chat.Room{ID: link.Room.String(), Continues: continues}}.row(&m)
+		if hasButton := row.FirstInvite(markup.Parse(m.Text)).Link != ""; hasButton != (continues == nil) {
+			t.Errorf("in a room that continues %q, the button is %t", continues, hasButton)
+		}
 	}
 }

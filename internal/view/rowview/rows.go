@@ -75,6 +75,7 @@ type Row struct {
 	Last      bool     // last of consecutive messages by one author
 	Tentative bool     // not final yet, so the time has a dotted line under it
 	Alarm     bool     // RowNamesake only: the name belongs to a verified person
+	Successor string   // the ID of the open room if it continues another; a link to it gets no button
 	Blocked   bool     // blocked author: Note replaces Body until the row is expanded
 	Delivery  Delivery // selects the ticks on the user's own message
 	mailed    bool     // stored by a mailbox
@@ -187,6 +188,9 @@ func (l MessageRange) row(m *chat.Message) Row {
 			r.Tag = strings.TrimSpace(l.Lang.Tr(phrase.Admin) + " " + r.Tag)
 		}
 		r.Private = l.Room.Private()
+		if len(l.Room.Continues) > 0 {
+			r.Successor = l.Room.ID
+		}
 		r.Quote = QuoteOf(l.Lang, m.ReplyTo, l.captioned(l.Quotes[m.ReplyTo]))
 		if m.OriginalDisappeared {
 			r.Quote = Quote{ID: m.ReplyTo, Text: l.Lang.Tr(phrase.TimerOriginalGone)}

@@ -61,7 +61,7 @@ func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 		}
 		text := markup.Fold(markup.Visible(r.Body), limit)
 		passages = markup.Parse(text)
-		s.invite = rowview.FirstInvite(passages)
+		s.invite = r.FirstInvite(passages)
 		s.Whole = rowview.NameInvites(kit.Lang(), text, passages)
 		linkMailboxes(passages)
 		if onlyInvite(r, s.invite) {
