@@ -24,10 +24,10 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	if r == nil || !n.answersJoins(r) {
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
 	}
-	if v := r.View(); v.RefusesToAdmit(req.Origin.Device) || v.HasLeftBehind(req.Origin.Device) {
-		return wire.JoinReply{Refused: wire.RefusedNotMember}
+	if !req.Declined && !r.View().Private() && n.rooms.IsUnlinkedFromMember(r.View(), req.Origin.Device) {
+		return wire.JoinReply{Refused: wire.RefusedUnlinked}
 	}
-	if n.rooms.IsUnlinkedFromMember(r.View(), req.Origin.Device) {
+	if v := r.View(); v.RefusesToAdmit(req.Origin.Device) || v.HasLeftBehind(req.Origin.Device) {
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
 	}
 	if req.Declined {

@@ -446,6 +446,9 @@ func TestUnlinkedDeviceDoesNotGetIntoANewerGroupOfItsOwner(t *testing.T) {
 		if bob.rooms.Room(must(invite.Parse(link, time.Now()))(t).Room).View().Member[laptop.device()] {
 			t.Error("the unlinked device is a member")
 		}
+		if w := laptop.state(market).Waiting; w.Reason != chat.WaitRemoved || !w.Unlinked {
+			t.Errorf("the unlinked device waits for %+v", w)
+		}
 	})
 }
 

@@ -169,7 +169,8 @@ func trustWarning(w chat.Warning) (message, hint string) {
 	case chat.WarnLeftBehind:
 		message = fmt.Sprintf("One of your groups has gone on without the computer of %s. If that computer is lost, "+
 			"whoever has it can read and write in this room.", people)
-		return message, "Remove the computer from a group, or continue the group without it. Leave a direct conversation."
+		return message, "Remove the computer from a group, or continue the group without it. " +
+			"In a direct conversation, block that person: leaving still passes on your undelivered messages."
 	case chat.WarnWrongPiece:
 		message = fmt.Sprintf("%s sent corrupt pieces of a file. "+
 			"The pieces were rejected, and are being requested from other members.", people)

@@ -257,6 +257,7 @@ const (
 	RefusedNeedsCreator  = "needs-creator" // an administrator must admit the joiner
 	RefusedDeclined      = "declined"      // an administrator refused the joiner
 	RefusedGuestLimit    = "guest-limit"   // the member who is responsible for the joiner has too many guests
+	RefusedUnlinked      = "unlinked"      // the joiner's owner has removed it, and is a member on another device
 	RefusedFull          = "full"
 	RefusedNotMember     = "not-member" // the node that was asked is not a member
 	RefusedMerged        = "merged"     // a linked device has moved this private room's messages to another room

@@ -34,7 +34,7 @@ const (
 	CardAbandoned        = "Nobody can close this poll or list: {{.Name}}, who opened it, has left, and there is no administrator."
 	CardStaysInMinutes   = "Minutes still show a poll or list in full if it is already closed, or already included in minutes."
 	CardCollecting       = "This poll or list closes once the answers have been collected from the members. A poll may wait up to a week for members who are away."
-	CardCloseEarlier     = "{{.Name}} can close it earlier, unless they have left the conversation."
+	CardCloseEarlier     = "An admin can close it earlier, and so can {{.Name}}, unless they have left the conversation."
 	CardAwaitsMembers    = "Not heard from since the closing time: {{.Names}}. Their computers may have new or changed votes."
 	CardAwaitsMailbox    = "Not closed yet: votes that were cast in time may be at a mailbox that cannot be reached ({{.Names}}). It closes by itself once they are fetched."
 	CardCloseUncollected = "Votes that are still at the mailbox will not count."

@@ -24,7 +24,7 @@ const (
 
 	LeftBehindMessage = "Message from a computer that was removed or left behind"
 	LeftBehindShort   = "Careful: may reach a lost computer"
-	LeftBehindDirect  = "Careful: one of your groups has gone on without the computer of {{.Names}}. If that computer is lost, whoever has it can read and write here."
+	LeftBehindDirect  = "Careful: one of your groups has gone on without the computer of {{.Names}}. If that computer is lost, whoever has it can read and write here. In a direct conversation, only blocking keeps your undelivered messages from it."
 	LeaveReturns      = "If nobody else has followed to it yet, you return to the earlier conversation instead, and an offer of yours is withdrawn."
 	LeaveFollowing    = "You stop following, and return to the earlier conversation."
 

@@ -56,7 +56,7 @@ const (
 	DeviceJoin       = "Link this device"
 	DeviceRemove     = "Remove the device “{{.Name}}”?"
 	DeviceRemoveSure = "The device can no longer write in your conversations or read new messages, but keeps what it already has. Members who are offline follow this only once they learn of it. First download any files that only that device has. Invites that it may know will stop working, as will the codes for phones that it made. What it did as an admin is undone, unless this computer has already heard of it. A deleted message returns, except on computers that have already erased it."
-	DeviceGone       = "You removed this device using another of your devices, so it gets no new messages. To link it again, first choose “Start afresh” in the window, under Settings → Devices."
+	DeviceGone       = "You removed this device using another of your devices, so it gets no new messages. Before you link it again or use a new invite, choose “Start afresh” in the window, under Settings → Devices."
 	StartAfresh      = "Start afresh"
 	StartAfreshAbout = "Tertulia restarts with a new identity and without any conversation. You can then link this computer again, or use a new invite. Nothing is deleted: the present data moves to a folder beside {{.Folder}}."
 	DeviceLinked     = "{{.Name}} joined with another device"

@@ -116,7 +116,7 @@ func waitingForAnswer(w chat.Waiting) string {
 func removed(w chat.Waiting) string {
 	if w.Unlinked {
 		return "You removed this device using another of your devices, so it gets no new messages. " +
-			"To use this computer again, link it with an empty data directory."
+			"To use this computer again, start with an empty data directory, and then link it or use a new invite."
 	}
 	if len(w.Members) == 0 {
 		return "You were removed from this room. To come back, ask an administrator for a new invite. " +

@@ -204,7 +204,7 @@ func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]bool {
 // IsUnlinkedFromMember reports whether another room shows that d's owner has removed d, and that person is a member of the room
 // of v on another device. d still has the person's key, and would pass for that member.
 func (g *Registry) IsUnlinkedFromMember(v *roomview.View, d ordering.DeviceKey) bool {
-	if !v.Unlinked.Has(d) {
+	if !v.Unlinked.Has(d) || v.Former(d) { // an administrator decides on the return of a former member
 		return false
 	}
 	return slices.ContainsFunc(g.All(), func(r *replica.Room) bool {

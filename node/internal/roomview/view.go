@@ -17,6 +17,7 @@ import (
 	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
+	"tertulia/p2p/wire"
 	"tertulia/storage"
 )
 
@@ -371,6 +372,8 @@ func (v *View) WaitingWith(reason chat.WaitReason) chat.Waiting {
 	switch {
 	case reason == v.Approval.Reason:
 		return v.Approval
+	case reason == wire.RefusedUnlinked:
+		return chat.Waiting{Reason: chat.WaitRemoved, Unlinked: true}
 	case reason == chat.WaitRemoved && v.Removed && v.unlinked():
 		w.Members, w.Unlinked = []string{v.TitleOf(v.Remover)}, true
 	case reason == chat.WaitRemoved && v.Removed:
