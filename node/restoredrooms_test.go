@@ -17,6 +17,33 @@ func (r *rig) restoredFrom(backup string) *rig {
 	return r.again()
 }
 
+func TestRestoredDeviceGetsADirectRoomSoonAfterItLearnsOfTheOtherPerson(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		backup := bob.backup()
+		cid := start(t, loopback(t, "Cid"))
+		cid.succeeds(cid.SetUsername(t.Context(), "Cid"))
+		cid.join(ana.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		room, _ := cid.writeTo("Bob", "hello")
+		bob.untilDirect(room, chat.WaitRequest, "hello")
+		switchOff(ana, cid)
+		bob = bob.restoredFrom(backup)
+		bob.stop()
+		ana.workAlone(func() { ana.tell("so that Cid is not recognized") })
+
+		switchOn(bob, cid)
+		time.Sleep(10 * time.Minute)
+		switchOn(ana)
+		time.Sleep(30 * time.Second)
+		if _, err := bob.Room(t.Context(), room); err != nil {
+			t.Errorf("the direct conversation is missing: %v", err)
+		}
+	})
+}
+
 func TestRestoredDeviceRecoversDirectRoomCreatedAfterBackup(t *testing.T) {
 	t.Parallel()
 	for name, restored := range map[string]int{"the asker": 0, "the asked": 1} {

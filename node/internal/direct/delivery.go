@@ -45,6 +45,9 @@ type delivery struct {
 	device  ordering.DeviceKey
 	session uint64
 	delay   time.Duration // before the first attempt
+	// shared is the number of rooms that the device shares with this one. A change restarts the backoff, because the device
+	// takes a request only from somebody whom it knows.
+	shared int
 }
 
 // Wake signals Run to check the rooms again.
@@ -77,7 +80,7 @@ func (ds *Conversations) Run(ctx context.Context) error {
 			}
 			for d := range ds.Addressees(r) {
 				if p, ok := ds.host.Connections.Where(func(p host.Peer) bool { return p.Rooms != nil })[d]; ok {
-					due = append(due, delivery{room: r, device: d, session: p.Session})
+					due = append(due, delivery{room: r, device: d, session: p.Session, shared: len(p.Rooms)})
 				}
 			}
 			due = append(due, ds.reoffers(r)...)

@@ -35,9 +35,9 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 		hasMissedRequest := !v.Member[d] && v.Authors.Joined(v.Pair.Other) && ds.Expects(r, d)
 		switch {
 		case hasLostRoom:
-			due = append(due, delivery{room: r, device: d, session: p.Session, delay: lostRoomDelay})
+			due = append(due, delivery{room: r, device: d, session: p.Session, shared: len(p.Rooms), delay: lostRoomDelay})
 		case hasMissedRequest:
-			due = append(due, delivery{room: r, device: d, session: p.Session, delay: missedRequestDelay})
+			due = append(due, delivery{room: r, device: d, session: p.Session, shared: len(p.Rooms), delay: missedRequestDelay})
 		}
 	}
 	return due
