@@ -143,6 +143,9 @@ const (
 	// WarnUninvited means that Members get no messages until they join with a new invite, because they joined through
 	// a member who had already been removed.
 	WarnUninvited WarningKind = "uninvited"
+	// WarnVoidAdmission means that Members were let in by somebody who had lost that right, and have fetched the history.
+	// They get no new messages.
+	WarnVoidAdmission WarningKind = "void-admission"
 	// WarnLateRefusal means that the direct conversation with Members goes on although the user has refused its request,
 	// because the user had accepted it on another device. It is reported for a week.
 	WarnLateRefusal WarningKind = "late-refusal"
@@ -210,4 +213,5 @@ var WarningKinds = []WarningKind{
 	WarnReordered,
 	WarnCopied,
 	WarnLeftBehind,
+	WarnVoidAdmission,
 }

@@ -70,9 +70,19 @@ func TestNewcomerApprovedByADemotedAdminIsToldAndCanReturn(t *testing.T) {
 			switchOn(carla, bob)
 			time.Sleep(meetingTime)
 			carla.wantState(chat.Joined, chat.WaitUnaccepted)
+			switchOff(carla, bob)
+			carla.workAlone(func() {
+				carla.wantState(chat.Joined, chat.WaitUnaccepted)
+				if _, isWarned := carla.warned(chat.WarnMajority); isWarned {
+					t.Error("the newcomer is told to wait for the voters")
+				}
+			})
 
-			switchOn(ana)
+			switchOn(carla, bob, ana)
 			wantVoidJoins(1, ana, bob)
+			if who, _ := ana.warned(chat.WarnVoidAdmission); who != "Carla" {
+				t.Errorf("the administrator is warned of %q", who)
+			}
 			if variant.newInvite {
 				must(carla.JoinRoom(t.Context(), ana.invite(chat.InviteOptions{})))(t)
 				time.Sleep(meetingTime)
@@ -84,6 +94,9 @@ func TestNewcomerApprovedByADemotedAdminIsToldAndCanReturn(t *testing.T) {
 			ana.untilFinal(sent.ID)
 			ana.untilFinal(carla.say("again").ID)
 			wantVoidJoins(0, ana, bob)
+			if _, isWarned := ana.warned(chat.WarnVoidAdmission); isWarned {
+				t.Error("the warning outlasts the approval")
+			}
 		})
 	}
 }

@@ -18,6 +18,7 @@ var warningsWithoutDelay = []chat.WarningKind{
 	chat.WarnReinstated,
 	chat.WarnRemovedAgain,
 	chat.WarnUninvited,
+	chat.WarnVoidAdmission,
 	chat.WarnLateRefusal,
 	chat.WarnLeftBehind,
 	chat.WarnInviteEnded,

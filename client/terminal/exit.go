@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/words"
 )
 
 const (
@@ -56,6 +57,9 @@ func (s *session) tellUndelivered() {
 			advice := "Leave the node running: it sends the " + what + " when somebody is online."
 			if r.Waiting.Reason == chat.WaitConsent && r.Waiting.Removed {
 				advice = "You no longer share a room, so it may not arrive until you share one again."
+			}
+			if r.Waiting.Reason == chat.WaitUnaccepted {
+				advice = words.Waiting(r.ID, r.Waiting)
 			}
 			s.print.status("Nobody else has received your last " + what + " in " + r.Name + " yet. " + advice)
 		}

@@ -22,7 +22,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
 		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain, chat.WarnInviteEnded,
-		chat.WarnLeftBehind:
+		chat.WarnLeftBehind, chat.WarnVoidAdmission:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -162,6 +162,10 @@ func trustWarning(w chat.Warning) (message, hint string) {
 		message = fmt.Sprintf("New messages no longer reach %s: they joined through a member who had already been removed.", people)
 		hint = "Send them a new invite (tertulia invite), or have an administrator remove them (tertulia members remove)."
 		return message, hint
+	case chat.WarnVoidAdmission:
+		message = fmt.Sprintf("Somebody who was no longer an administrator has let in %s, who could read the messages until then. "+
+			"New messages do not reach them.", people)
+		return message, "If they belong here, accept their request (tertulia members requests), or send them a new invite."
 	case chat.WarnLateRefusal:
 		message = fmt.Sprintf("You refused the request of %s on one computer and accepted it on another, "+
 			"so the conversation goes on.", people)

@@ -257,7 +257,7 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 		about = string(r.Order) + ", " + about
 	}
 	say("  %s (%.12s), %s: %d final, %d not yet", r.Name, r.ID, about, r.FinalIndex, r.Tentative)
-	if r.State == chat.Joining && waiting.Reason != "" {
+	if r.State == chat.Joining && waiting.Reason != "" || waiting.Reason == chat.WaitUnaccepted {
 		say("    %s", terminal.WaitingWords(r.ID, waiting))
 	}
 	if r.Parked > 0 {

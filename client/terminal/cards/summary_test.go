@@ -17,3 +17,10 @@ func TestPollOfABlockedPersonIsPrintedWithoutItsTexts(t *testing.T) {
 		t.Errorf("it prints %q", got)
 	}
 }
+
+func TestSummaryOfAClosedPollSaysThatTheReadersVoteCameTooLate(t *testing.T) {
+	c := chat.Card{CardSpec: chat.CardSpec{Type: chat.CardPoll}, Closed: true, State: chat.Final, Late: true}
+	if got := Head(&c, "#1"); !strings.Contains(got, "too late") {
+		t.Errorf("it prints %q", got)
+	}
+}

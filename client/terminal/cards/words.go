@@ -29,7 +29,13 @@ func (n *numbers) add(c *chat.Card) {
 func reader() cardview.Reader { return cardview.Reader{Now: zone.Now(), Plays: true} }
 
 // Head returns a one-line summary of c, starting with name.
-func Head(c *chat.Card, name string) string { return head(c, cardview.Of(c, reader()), name) }
+func Head(c *chat.Card, name string) string {
+	line := head(c, cardview.Of(c, reader()), name)
+	if c.Late && c.State == chat.Final {
+		line += " · your last vote came too late"
+	}
+	return line
+}
 
 // Whole returns all lines of a card that was read with chat.CardQuery.Names.
 func Whole(c *chat.Card, name string) []string {

@@ -47,7 +47,7 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitRemoved:
 		return removed(w)
 	case chat.WaitUnaccepted:
-		return "The others do not get your messages, because " + List(w.Members) +
+		return "You no longer exchange messages with the others, because " + List(w.Members) +
 			" let you in and lost the right to do so before they learned of you. Ask one of them for a new invite."
 	case chat.WaitFollower:
 		return "Nobody who is in the new room can be reached." + joiningContinues + "somebody who has followed can."

@@ -179,14 +179,15 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 }
 
 var conflictPhrases = map[chat.WarningKind]string{
-	chat.WarnStray:        phrase.StrayJoined,
-	chat.WarnReinstated:   phrase.Reinstated,
-	chat.WarnRemovedAgain: phrase.RemovedAgain,
-	chat.WarnUninvited:    phrase.Uninvited,
-	chat.WarnLateRefusal:  phrase.LateRefusal,
-	chat.WarnLeftBehind:   phrase.LeftBehindDirect,
-	chat.WarnInviteEnded:  phrase.InviteEnded,
-	chat.WarnReordered:    phrase.Reordered,
+	chat.WarnStray:         phrase.StrayJoined,
+	chat.WarnReinstated:    phrase.Reinstated,
+	chat.WarnRemovedAgain:  phrase.RemovedAgain,
+	chat.WarnUninvited:     phrase.Uninvited,
+	chat.WarnVoidAdmission: phrase.VoidAdmission,
+	chat.WarnLateRefusal:   phrase.LateRefusal,
+	chat.WarnLeftBehind:    phrase.LeftBehindDirect,
+	chat.WarnInviteEnded:   phrase.InviteEnded,
+	chat.WarnReordered:     phrase.Reordered,
 }
 
 // conflictsOfAll lists the conflicts that every member is shown.

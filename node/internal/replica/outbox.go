@@ -316,4 +316,4 @@ func (r *Room) WriteAndWait(ctx context.Context, says ...*PendingEntry) error {
 
 // ErrUnlinked is returned on a device that its owner has removed from their linked devices.
 var ErrUnlinked = chat.Errorf(chat.CodeForbidden, "This device has been removed from your linked devices.").
-	WithHint("To use this computer again, start with an empty data directory, and then link it or use a new invite.")
+	WithHint("To use this computer again, link it with an empty data directory.")

@@ -14,9 +14,10 @@ import (
 
 // How long the warnings about overruled decisions are shown.
 const (
-	conflictTTL    = 30 * 24 * time.Hour
-	lateRefusalTTL = 7 * 24 * time.Hour
-	reorderedTTL   = 24 * time.Hour
+	conflictTTL      = 30 * 24 * time.Hour
+	lateRefusalTTL   = 7 * 24 * time.Hour
+	reorderedTTL     = 24 * time.Hour
+	voidAdmissionTTL = 7 * 24 * time.Hour
 )
 
 // conflictWarnings returns the warnings about what has changed in a room because decisions on different computers have
@@ -32,6 +33,7 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 	}
 	add(chat.WarnStray, v.TitlesOf(rp.strays(ctx, v))...)
 	add(chat.WarnUninvited, uninvited(v)...)
+	add(chat.WarnVoidAdmission, rp.admittedInVain(v)...)
 	add(chat.WarnReinstated, rp.recent(v, v.Reinstated)...)
 	add(chat.WarnRemovedAgain, rp.recent(v, v.RemovedAgain)...)
 	if rp.hasLostInvite(v) {
@@ -95,6 +97,18 @@ func uninvited(v *roomview.View) []string {
 		}
 	}
 	return v.TitlesOf(origins)
+}
+
+// admittedInVain returns the people who have recently joined by an admission that has no effect, sorted.
+func (rp *Reporter) admittedInVain(v *roomview.View) (names []string) {
+	for d := range v.AdmittedInVain {
+		owner, hasJoined := v.Authors.Owner(d)
+		if hasJoined && !v.Member[d] && rp.host.Since(v.Wrote[d]) < voidAdmissionTTL {
+			names = append(names, owner.Name)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // hasLostInvite reports whether v.LostInvite has ended recently, and would otherwise still be valid.

@@ -111,6 +111,8 @@ func (rp *Reporter) majorityWarnings(ctx context.Context, v *roomview.View) []ch
 		return nil
 	case v.Room.Waiting.Restored, settlersAre(v, away): // these causes have warnings of their own
 		return nil
+	case v.Unaccepted(): // the voters' return would not help
+		return nil
 	case v.Private() && !v.Stranded():
 		return nil
 	case rp.host.Net.HasTwin(): // the absent members may be connected to a running copy of this node instead

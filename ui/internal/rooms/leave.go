@@ -74,7 +74,8 @@ func (d *Dialogs) leaveAndDelete(room, name string) {
 	d.OnLeave()
 	d.Leave(room, call, func(err error) {
 		if chat.CodeOf(err) == chat.CodeConflict {
-			d.Notice.Info(kit.Tr(phrase.DeleteLater, locale.Args{"Name": roomtext.QuotedName(name)}), "")
+			later := kit.Tr(phrase.DeleteLater, locale.Args{"Name": roomtext.QuotedName(name)})
+			d.Notice.InfoBriefly(later, "", d.Calls.Post)
 			return
 		}
 		d.Notice.Fail(err)
