@@ -23,6 +23,8 @@ func TestRestoredDeviceGetsADirectRoomSoonAfterItLearnsOfTheOtherPerson(t *testi
 		all := acquainted(t, "Ana", "Bob")
 		ana, bob := all[0], all[1]
 		backup := bob.backup()
+		ana.continues() // the backup then has no room in which it could recognize Cid
+		bob.follows()
 		cid := start(t, loopback(t, "Cid"))
 		cid.succeeds(cid.SetUsername(t.Context(), "Cid"))
 		cid.join(ana.invite(chat.InviteOptions{}))
@@ -31,12 +33,14 @@ func TestRestoredDeviceGetsADirectRoomSoonAfterItLearnsOfTheOtherPerson(t *testi
 		bob.untilDirect(room, chat.WaitRequest, "hello")
 		switchOff(ana, cid)
 		bob = bob.restoredFrom(backup)
-		bob.stop()
-		ana.workAlone(func() { ana.tell("so that Cid is not recognized") })
 
-		switchOn(bob, cid)
-		time.Sleep(10 * time.Minute)
+		switchOn(cid)
+		time.Sleep(9 * time.Minute)
+		if _, err := bob.Room(t.Context(), room); err == nil {
+			t.Fatal("the restored device has taken a request from a stranger")
+		}
 		switchOn(ana)
+		bob.follows()
 		time.Sleep(30 * time.Second)
 		if _, err := bob.Room(t.Context(), room); err != nil {
 			t.Errorf("the direct conversation is missing: %v", err)
