@@ -59,6 +59,9 @@ func (j *joining) noteKept(reply wire.JoinReply) {
 	if reply.Kept && !v.RequestKept {
 		j.calls.post(j.state.ctx, func() { j.setKept(j.state.asking()) }) //nolint:errcheck // stopping
 	}
+	if isWithdrawn := reply.Refused == wire.RefusedDeclined && v.Leaving; isWithdrawn {
+		j.calls.post(j.state.ctx, func() { j.setKept(false) }) //nolint:errcheck // stopping
+	}
 	awaitsApproval := reply.Kept && reply.Refused == wire.RefusedNeedsCreator && !v.Removed
 	if awaitsApproval && v.Meta.Reason != string(chat.WaitApproval) {
 		j.waitForApproval(j.state.ctx, reply)
