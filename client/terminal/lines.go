@@ -101,7 +101,7 @@ func MemberWords(m chat.Member) string {
 		text += ", a linked device"
 	}
 	if m.Leaving {
-		text += ", no longer a member, but this device does not know yet"
+		text += ", no longer a member, but that computer has not confirmed it yet"
 	}
 	if m.LetInBy != "" {
 		text += ", let in by " + Escape(m.LetInBy)

@@ -10,6 +10,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/locale/words"
 )
 
 const whereUsage = "`NAME` of the room in which to look for the person; empty = all rooms"
@@ -101,6 +102,13 @@ func blockCommand(env command.Env, use, short, done string, blocked bool) *cobra
 			return err
 		}
 		fmt.Fprintf(env.Out, done, terminal.Escape(args[0]))
+		rooms, _ := c.Rooms(ctx) // a missing warning does not undo the block
+		for i := range rooms {
+			if blocked && words.IsHeldByBlock(&rooms[i]) {
+				held := "Your last message, edit or deletion does not reach " + rooms[i].Name + " while the block lasts."
+				env.Tell(terminal.Escape(held), "")
+			}
+		}
 		return nil
 	})
 	return cmd

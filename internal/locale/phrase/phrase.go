@@ -91,7 +91,7 @@ const (
 	LeaveDevices   = "Your other devices leave it too."
 	LeaveWithdraws = "Your request has not reached {{.Name}} yet. It is withdrawn, and your messages in it will not arrive."
 	LeaveUnsent    = "Some of what you sent has not reached anybody yet. Tertulia passes it on the next time that it runs while a member is online."
-	MemberLeft     = "no longer a member; one of their computers does not know yet"
+	MemberLeft     = "no longer a member; one of their computers has not confirmed that yet"
 	LeaveBlocked   = "Your last message, edit or deletion has not reached {{.Name}}, and may then never arrive. To pass it on, unblock them first."
 	LeaveConfirm   = "Leave"
 	Members        = "Members"
