@@ -287,7 +287,7 @@ type Page struct {
 	Total    uint64
 }
 
-// Confirmation lists who has read a message, other than its sender.
+// Confirmation lists who has read a message or an earlier version of it, other than its sender.
 type Confirmation struct {
 	Message Message
 	Readers []Person // sorted by name

@@ -189,9 +189,6 @@ func (p *Printer) replyConfirmations(room chat.Room, list []chat.Confirmation) {
 		} else if c.Message.Edited && len(c.Readers) > 0 { // a read receipt does not say which version was read
 			what += " or an earlier version"
 		}
-		if len(c.Message.LackEdit) > 0 {
-			readers += " (members who lack the edit are not listed)"
-		}
 		p.status(what + ": " + readers)
 	}
 	if len(list) == 0 {

@@ -28,7 +28,7 @@ func (h *History) Confirmations(ctx context.Context, ref, username, id string) (
 			return nil, err
 		}
 		m := h.MessageOf(ctx, r, row)
-		return []chat.Confirmation{{Message: m, Readers: roomview.ReadersOf(r.View(), m)}}, nil
+		return []chat.Confirmation{confirmationOf(r.View(), m)}, nil
 	}
 	name, err := r.AuthorIn(ctx, username)
 	if err != nil {
@@ -46,8 +46,16 @@ func (h *History) Confirmations(ctx context.Context, ref, username, id string) (
 	for _, m := range h.messagesOf(ctx, r, rows) {
 		byUser := m.Mine && (m.Sender == name || ownID != "" && m.SenderID == ownID)
 		if byUser && m.Kind.Said() && !m.Disappeared {
-			list = append(list, chat.Confirmation{Message: m, Readers: roomview.ReadersOf(r.View(), m)})
+			list = append(list, confirmationOf(r.View(), m))
 		}
 	}
 	return list[max(0, len(list)-confirmedMost):], nil
+}
+
+// confirmationOf lists the readers of any version of m. A read receipt can arrive through others, and does not say whether its
+// sender has an edit.
+func confirmationOf(v *roomview.View, m chat.Message) chat.Confirmation {
+	anyVersion := m
+	anyVersion.LackEdit = nil
+	return chat.Confirmation{Message: m, Readers: roomview.ReadersOf(v, anyVersion)}
 }
