@@ -522,7 +522,7 @@ func TestFinalDeletionByARemovedAdministratorErasesNothing(t *testing.T) {
 			all := acquainted(t, "Ana", "Bob", "Cid")
 			ana, bob, cid := all[0], all[1], all[2]
 			ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Bob"))
-			cid.tell("the door code")
+			ana.tell("the door code")
 			time.Sleep(time.Minute)
 			id := bob.withText("the door code").ID
 			switchOff(all...)
@@ -541,6 +541,9 @@ func TestFinalDeletionByARemovedAdministratorErasesNothing(t *testing.T) {
 			switchOn(ana)
 			time.Sleep(time.Minute)
 			row := must(cid.Node.history.Row(t.Context(), cid.inner(), id))(t)
+			if unread := cid.state(lobby).Unread; (unread == 1) != isRemoved {
+				t.Errorf("removed: %t, unread: %d", isRemoved, unread)
+			}
 			if isShown := slices.Contains(cid.said(), "the door code"); isShown != isRemoved || row.Line.Empty() == isRemoved {
 				t.Errorf("removed: %t, shown: %t, erased: %t", isRemoved, isShown, row.Line.Empty())
 			}

@@ -128,7 +128,7 @@ func tellOfUnseenDecisions(env command.Env, devices []chat.Member) {
 	if slices.ContainsFunc(devices, isAbsentAdmin) {
 		env.Tell("What that member did as an administrator is undone, unless this computer has already heard of it.",
 			"The history marks such changes when they arrive, and you can repeat them. "+
-				"A deleted message returns, except on computers that have already erased it.")
+				"A deleted message returns, except on computers that have already erased it. A closed poll stays closed.")
 	}
 }
 

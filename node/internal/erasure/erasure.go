@@ -47,6 +47,8 @@ type Eraser struct {
 	OnRelease func(*replica.Room)
 	// HasServed reports whether a phone user has been sent the line with a final index. While it is nil, none has.
 	HasServed func(room ordering.RoomID, phone ordering.PersonKey, index uint64) bool
+
+	restored map[uint64]bool // see restoreUnread; by storage.Row.Arrival. Only Run uses the map
 }
 
 // New returns an Eraser. The caller must call Run.
@@ -55,6 +57,7 @@ func New(h *host.Host, rooms *registry.Registry, lines *history.History, cache *
 		host:          h,
 		rooms:         rooms,
 		history:       lines,
+		restored:      make(map[uint64]bool),
 		cache:         cache,
 		wakeup:        wake.New(),
 		unreadReports: make(map[ordering.RoomID][]entrytext.Report),

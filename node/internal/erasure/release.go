@@ -63,6 +63,9 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 			waits = true // following the offer would bring the message back
 		case roomview.IsVoidDeletion(&d, &of, overruled):
 			waits = true // the entry that overrules it may be overruled in turn
+			if err := x.restoreUnread(ctx, r, &of); err != nil {
+				return false, err
+			}
 		case d.Index == 0, !of.Line.Empty() && awaitsElder[d.ID]:
 			waits = true
 			err := errors.Join(x.anticipate(ctx, &d, &of), x.collectRetracted(ctx, r, &d, &of, released))
@@ -110,6 +113,19 @@ func (x *Eraser) anticipate(ctx context.Context, deletion, of *storage.Row) erro
 		}
 	}
 	return x.host.Store.Skip(ctx, of.Arrival)
+}
+
+// restoreUnread undoes what anticipate has done to the unread count, once for each message whose deletion is void.
+func (x *Eraser) restoreUnread(ctx context.Context, r *replica.Room, of *storage.Row) error {
+	if x.restored[of.Arrival] {
+		return nil
+	}
+	if m := x.history.MessageOf(ctx, r, *of); m.Deleted() { // by another deletion
+		return nil
+	}
+	x.restored[of.Arrival] = true
+	defer x.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
+	return r.UnskipMessage(ctx, of)
 }
 
 // collectRetracted is collectReleased for a tentative deletion. It applies if the author has deleted a tentative message on

@@ -400,13 +400,26 @@ func (r *Room) SkipSender(ctx context.Context, sender ordering.PersonKey) error 
 // UnskipSender counts the unseen messages of a person as unread again, except for those from before the local person joined a
 // group, and those that were read on another device.
 func (r *Room) UnskipSender(ctx context.Context, sender ordering.PersonKey) error {
+	return r.unskip(ctx, sender, func(*storage.Row) bool { return true })
+}
+
+// UnskipMessage is like UnskipSender for one message whose deletion has turned out to be void.
+func (r *Room) UnskipMessage(ctx context.Context, message *storage.Row) error {
+	if _, isOwn := r.People.KeyOf(message.ClientKey); isOwn || r.People.Blocks.Has(message.ClientKey) {
+		return nil
+	}
+	return r.unskip(ctx, message.ClientKey, func(row *storage.Row) bool { return row.ID == message.ID })
+}
+
+func (r *Room) unskip(ctx context.Context, sender ordering.PersonKey, isMeant func(*storage.Row) bool) error {
 	return r.calls.do(ctx, func() error {
 		p := r.presence
 		isHistory := func(row *storage.Row) bool {
 			predatesAdmission := row.TS <= p.admittedAt(r.device) && r.core.Graph().SeemsOlder(row.ID, row.WallMS, r.device)
 			return predatesAdmission && !r.People.Linked.WasIn(r.ID, row.WallMS)
 		}
-		if err := r.Host.Store.UnskipSender(ctx, r.ID, sender, isHistory); err != nil {
+		staysRead := func(row *storage.Row) bool { return !isMeant(row) || isHistory(row) }
+		if err := r.Host.Store.UnskipSender(ctx, r.ID, sender, staysRead); err != nil {
 			return err
 		}
 		p.applied = nil
