@@ -22,9 +22,13 @@ func (r *Room) learnDeparture(from ordering.DeviceKey, e *ordering.Entry) bool {
 	if !isOwnLeave || r.meta.State != string(chat.Joined) {
 		return false
 	}
+	g := r.core.Graph()
 	ended := r.joining.endedMembership(r.ctx)
-	wasAdmittedAgain := r.core.Graph().NewestAdmission(r.device).Hash != ended.admit
-	if e.Hash() == ended.leave && wasAdmittedAgain {
+	wasAdmittedAgain := g.NewestAdmission(r.device).Hash != ended.admit
+	returnedToNewCopy := e.Hash() == ended.leave && wasAdmittedAgain
+	returnedToOldCopy := g.HoldsRef(e.Ref()) && g.IsMember(r.device)
+	if returnedToNewCopy || returnedToOldCopy {
+		r.strangers.showReturn(from)
 		return false
 	}
 	shown := &r.strangers.shownLeave
@@ -33,6 +37,16 @@ func (r *Room) learnDeparture(from ordering.DeviceKey, e *ordering.Entry) bool {
 	}
 	shown.by[from] = r.Host.Connections.SessionOf(from)
 	return r.checkShownLeave()
+}
+
+// showReturn introduces this device to a member that has pushed a Leave entry after which the device has returned. That
+// member shares the room only because the device has a seat, and may have a reason to reject the return.
+func (s *strangers) showReturn(to ordering.DeviceKey) {
+	session := s.Host.Connections.SessionOf(to)
+	if s.shownReturn[to] != session {
+		s.shownReturn[to] = session
+		s.pushAdmissions(to)
+	}
 }
 
 // checkShownLeave marks the room as left once every member that shares the room has pushed the old Leave entry, and reports

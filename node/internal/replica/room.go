@@ -160,6 +160,7 @@ func (r *Room) buildComponents() {
 		appointed:  make(map[ordering.DeviceKey]voucher),
 
 		shownRemoval: make(map[ordering.DeviceKey]uint64),
+		shownReturn:  make(map[ordering.DeviceKey]uint64),
 	}
 	r.separation = &separation{
 		ID:      r.ID,

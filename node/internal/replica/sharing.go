@@ -187,6 +187,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			return
 		}
 		r.strangers.noteAppointment(v)
+		r.strangers.rejectReturn(from, v)
 		r.noteConfirmation(from, v)
 		if r.strangers.noteRejection(from, v) {
 			r.views.publish()

@@ -47,6 +47,7 @@ type strangers struct {
 
 	readmitted   map[ordering.DeviceKey]uint64 // session in which each peer was sent the entry that admitted it again
 	shownRemoval map[ordering.DeviceKey]uint64 // session in which each peer pushed this device's removal
+	shownReturn  map[ordering.DeviceKey]uint64 // session in which each peer pushed a Leave that this device has returned from
 	shownLeave   shownLeave                    // see oldleave.go
 
 	appointed   map[ordering.DeviceKey]voucher // administrators whose appointment was pushed, but is not in the graph

@@ -52,6 +52,24 @@ func (s *strangers) reject(peer, admitted ordering.DeviceKey, admission voucher)
 	}
 }
 
+// rejectReturn is like reject, for the verified run v from a device that has left and shares the room only because it has a seat.
+func (s *strangers) rejectReturn(peer ordering.DeviceKey, v ordering.Verified) {
+	g := s.state.core.Graph()
+	admitted, admits := v.Run().First().Includes()
+	_, hasLeft := g.Departure(peer)
+	if admits && hasLeft && !g.Keeps(peer) {
+		s.reject(peer, admitted, voucherOf(v))
+	}
+}
+
+// takesForMember reports whether the peer d shares the room, and does so not only for the seat of a device that has left.
+func (s *strangers) takesForMember(d ordering.DeviceKey) bool {
+	peer, shares := s.Host.Connections.Sharing(s.ID)[d]
+	admit := s.state.core.Graph().NewestAdmission(s.Host.Device)
+	lacksReturn := s.shownReturn[d] == peer.Session && !s.state.core.Holds(d, admit.EntryID)
+	return shares && !lacksReturn
+}
+
 // isAdmitted reports whether d is a member that needs no new invite.
 func isAdmitted(g *dag.Graph, d ordering.DeviceKey) bool {
 	if !g.IsMember(d) {
@@ -79,7 +97,9 @@ func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) 
 	if !g.CameThrough(admitter, g.Admissions(s.Host.Device, maxIntroduction)) {
 		return false
 	}
-	_, isRejected := s.Host.Connections.Unaware(s.ID)[from]
+	_, isUnaware := s.Host.Connections.Unaware(s.ID)[from]
+	_, shares := s.Host.Connections.Sharing(s.ID)[from]
+	isRejected := isUnaware || shares && !s.takesForMember(from)
 	if isRejected {
 		s.setRejection(rejection{member: from, admitter: admitter, cause: e.ID()})
 	}
@@ -102,7 +122,6 @@ func (s *strangers) removedAdmitter() ordering.DeviceKey {
 	}
 	g := s.state.core.Graph()
 	hasGone := g.EverWent(r.member) && !g.IsMember(r.member)
-	_, shares := s.Host.Connections.Sharing(s.ID)[r.member]
 	admit := g.NewestAdmission(s.Host.Device).EntryID
 	hasAccepted := func(m dag.Member) bool {
 		isOther := m.Device != s.Host.Device && m.Device != r.admitter
@@ -111,7 +130,7 @@ func (s *strangers) removedAdmitter() ordering.DeviceKey {
 		isStray := slices.Contains(g.Strays(), m.Device) // a stray may be rejected too
 		return isOther && holdsBoth && !mayHaveLostAdmit && !isStray
 	}
-	isAccepted := shares || slices.ContainsFunc(g.Members(), hasAccepted)
+	isAccepted := s.takesForMember(r.member) || slices.ContainsFunc(g.Members(), hasAccepted)
 	isOutside := s.state.meta.State != string(chat.Joined) && !s.state.asking()
 	if isAccepted || hasGone || isOutside {
 		s.setRejection(rejection{})

@@ -144,7 +144,7 @@ func (s *screen) hasWhatPeersHave(m *message) error {
 }
 
 func (s *screen) hasWhatMailboxHas(m *message) error {
-	usesMailbox := s.exchanges() && len(s.Mailboxes) > 0 && s.device.reaches(s.world.running(mailboxName))
+	usesMailbox := s.exchanges() && !s.isUnaccepted() && len(s.Mailboxes) > 0 && s.device.reaches(s.world.running(mailboxName))
 	mayRejectAuthor := len(s.model.removed) > 0 && !s.lists(m.from) // a removed member may have let the author in (H6)
 	if usesMailbox && !mayRejectAuthor && m.mailed && m.at(s.device).isRecipient && s.lacks(m) {
 		return errors.New("the message is missing")
