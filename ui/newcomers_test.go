@@ -3,6 +3,7 @@ package ui
 import (
 	"testing"
 
+	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
@@ -53,4 +54,20 @@ func TestJoinRequestAwaitingApprovalCanBeCancelled(t *testing.T) {
 	}
 	test.Tap(s.win.room.Closed.Remove)
 	s.WaitForCalls(n, "leave", "leave room a")
+}
+
+func TestAnswersStayInPlaceWhileNewcomersComeAndGo(t *testing.T) {
+	n, s := inRooms(t)
+	door := s.win.room.Door
+	show := func(newcomers ...chat.Newcomer) [2]fyne.Position {
+		changeNode(n, func() { n.ChangeRoom("a", func(r *chat.Room) { r.Newcomers = newcomers }) })
+		s.Until("the bar", func() bool { return door.Root.Visible() && door.Next.Visible() == (len(newcomers) > 1) })
+		driver := fyne.CurrentApp().Driver()
+		return [2]fyne.Position{driver.AbsolutePositionForObject(door.Yes), driver.AbsolutePositionForObject(door.No)}
+	}
+	withTwo := show(chat.Newcomer{PeerID: "k", Name: "Kim"}, fakenode.Ben)
+	withOne := show(fakenode.Ben)
+	if withOne != withTwo {
+		t.Errorf("the buttons have moved from %v to %v", withTwo, withOne)
+	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
@@ -48,7 +49,9 @@ func NewApprovalBar(host *sheets.Host) *ApprovalBar {
 		}
 	})
 	d.All = kit.NewButton("", nil, func() { d.run(d.admitAll) })
-	buttons := container.NewCenter(container.NewVBox(container.NewHBox(d.Yes, d.No, d.Next), d.All))
+	// The answers stay in the top right corner when the other buttons come and go, so that a click cannot hit the wrong one.
+	answers := container.NewHBox(layout.NewSpacer(), d.Next, d.Yes, d.No)
+	buttons := container.NewVBox(answers, d.All)
 	row := kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text))
 	d.Root = container.NewStack(kit.NewBackground(kit.ColorNotice, 0), row)
 	d.Root.Hide()
