@@ -60,10 +60,10 @@ func (n *Node) findMember(
 		}
 		return m, d, self, chat.Errorf(chat.CodeAmbiguous, "%q matches %d members of %s: %s.",
 			name, len(found), v.Meta.Name, strings.Join(nodes, ", ")).
-			WithHint("Specify the member by node id or peer id; see `tertulia members --json`.")
+			WithHint("Specify the member by node id or peer id; see `tertulia members ROOM --json`.")
 	case len(found) == 0:
 		return m, d, self, chat.Errorf(chat.CodeNotFound, "%s has no member %q.", v.Meta.Name, name).
-			WithHint("`tertulia members` lists the members.")
+			WithHint("`tertulia members ROOM` lists the members.")
 	}
 	m = found[0]
 	if i := slices.IndexFunc(members, func(m chat.Member) bool { return m.Self }); i >= 0 {

@@ -143,7 +143,7 @@ func (n *Node) planOffer(ctx context.Context, r *replica.Room, without []string)
 		}
 		if slices.Contains(devices, n.host.Device) {
 			return offer, chat.Errorf(chat.CodeInvalid, "%q includes this computer, which cannot be left behind.", name).
-				WithHint("Specify the member by node id or peer id; see `tertulia members --json`.")
+				WithHint("Specify the member by node id or peer id; see `tertulia members ROOM --json`.")
 		}
 		offer.Without = append(offer.Without, devices...)
 	}

@@ -90,7 +90,7 @@ func (n *Node) RevokeInvite(ctx context.Context, ref, id string) error {
 	switch {
 	case at < 0:
 		return chat.Errorf(chat.CodeNotFound, "%s has no invite %q.", v.Meta.Name, id).
-			WithHint("`tertulia invite list` lists the active invites.")
+			WithHint("`tertulia invite list ROOM` lists the active invites.")
 	case !v.MayRevoke(standing[at]):
 		return chat.Errorf(chat.CodeForbidden,
 			"Only the member who created this invite, or an administrator of %s, can revoke it.", v.Meta.Name).

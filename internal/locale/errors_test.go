@@ -51,7 +51,7 @@ func TestErrorMessagesAndHintsMatchExpectedTextInBothLanguages(t *testing.T) {
 		},
 		"a command is reworded": {
 			e("%s could not be let in.", "Ana").WithHint(
-				"Send that person a new invite, so that they can ask to join again. Create it with: tertulia invite"),
+				"Send that person a new invite, so that they can ask to join again. Create it with: tertulia invite ROOM"),
 			"Ana could not be let in.|Send that person a new invite, so that they can ask to join again.", "Não foi possível deixar Ana entrar.|Crie um novo convite.",
 		},
 		"a command is left out": {

@@ -61,7 +61,7 @@ func previewContinuing(ctx context.Context, c *client.Client, room string, witho
 		called := chat.MembersCalled(members, name)
 		if len(called) == 0 {
 			return chat.Errorf(chat.CodeNotFound, "The room has no member %q.", name).
-				WithHint("`tertulia members` lists the members.")
+				WithHint("`tertulia members ROOM` lists the members.")
 		}
 		for _, m := range called {
 			names = append(names, fmt.Sprintf("%s (node %s)", m.Title, m.Name))

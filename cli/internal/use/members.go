@@ -155,7 +155,7 @@ func removeCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		id, done, err := toRemove(members, args[0])
+		id, done, err := toRemove(room, members, args[0])
 		if err != nil {
 			return err
 		}
@@ -191,22 +191,19 @@ func removeCommand(env command.Env) *cobra.Command {
 
 // toRemove resolves name to the id of a member or phone user, and returns the success message. A name that
 // matches nobody, or several members, is returned unchanged for the node to handle.
-func toRemove(members []chat.Member, name string) (id, done string, err error) {
+func toRemove(room string, members []chat.Member, name string) (id, done string, err error) {
 	devices := chat.MembersCalled(members, name)
 	var phones []chat.Person
 	if len(devices) != 1 || devices[0].PeerID != name {
 		phones = phonesCalled(members, name)
 	}
+	revoked := "All open invites were revoked; to create a new invite: tertulia invite" + roomInHint(room)
 	switch {
 	case len(phones) == 0 && len(devices) == 1:
 		m := devices[0]
-		return m.PeerID, fmt.Sprintf(
-			"Removed %s (node id %s). All open invites were revoked; to create a new invite: "+
-				"tertulia invite", m.Title, m.Name), nil
+		return m.PeerID, fmt.Sprintf("Removed %s (node id %s). %s", m.Title, m.Name, revoked), nil
 	case len(phones) == 0 && len(chat.ByPerson(devices)) == 1:
-		return name, fmt.Sprintf(
-			"Removed %s, with %d devices. All open invites were revoked; to create a new invite: tertulia invite",
-			devices[0].Title, len(devices)), nil
+		return name, fmt.Sprintf("Removed %s, with %d devices. %s", devices[0].Title, len(devices), revoked), nil
 	case len(phones) == 0:
 		return name, "", nil
 	case len(phones) == 1 && (len(devices) == 0 || phones[0].ID == name):

@@ -22,9 +22,10 @@ func TestMembersRemovePrintsTheRemovedMember(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	revoked := "All open invites were revoked; to create a new invite: tertulia invite --data "
 	for _, c := range []struct{ who, told, asked string }{
-		{"carla", "Removed carla, Carla M (node id n2). All open invites were revoked; to create a new invite: tertulia invite --data ", "P2"},
-		{"n3", "Removed Carla M (node id n3). All open invites were revoked; to create a new invite: tertulia invite --data ", "P3"},
+		{"carla", "Removed carla, Carla M (node id n2). " + revoked, "P2"},
+		{"n3", "Removed Carla M (node id n3). " + revoked, "P3"},
 		{"Carla M (4b41 61c9)", "Removed Carla M (node id n3). ", "P3"},
 		{"4b4161c9", "Removed Carla M (node id n3). ", "P3"},
 		{"Carla M", "", "Carla M"}, // the node refuses what stands for several
@@ -33,6 +34,9 @@ func TestMembersRemovePrintsTheRemovedMember(t *testing.T) {
 		code, out, errs := commands.Ask(t, n, "members", "remove", "lobby", c.who)
 		if code != command.ExitDone || !strings.HasPrefix(out, c.told) || c.told == "" && out != "" {
 			t.Errorf("%s: status %d, told %q %q, want %q", c.who, code, out, errs, c.told)
+		}
+		if strings.Contains(out, revoked) && !strings.HasSuffix(out, " --room "+room.ID[:12]+"\n") {
+			t.Errorf("%s: the suggested command lacks the room: %q", c.who, out)
 		}
 		calls := n.Calls()
 		if want := "remove " + c.asked + " from " + room.ID; len(calls) == 0 || calls[len(calls)-1] != want {

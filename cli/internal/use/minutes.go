@@ -90,7 +90,7 @@ func withMinutes(
 		if len(args) > 1 && strings.HasSuffix(args[1], ".html") {
 			return missing.WithHint("To name a file, write `tertulia minutes save ROOM --output FILE`.")
 		}
-		return missing.WithHint("`tertulia cards` lists ids, and `tertulia minutes new ROOM TITLE` draws up minutes.")
+		return missing.WithHint("`tertulia cards ROOM` lists ids, and `tertulia minutes new ROOM TITLE` draws up minutes.")
 	})
 }
 

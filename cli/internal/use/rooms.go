@@ -405,7 +405,8 @@ func ruleCommand(env command.Env, rule chat.Rule, words ruleWords) *cobra.Comman
 		if rule == chat.RuleAsk && !has {
 			for _, n := range waiting {
 				if slices.ContainsFunc(room.Newcomers, func(still chat.Newcomer) bool { return still.PeerID == n.PeerID }) {
-					fmt.Fprintf(env.Out, "%q still needs your approval; see: tertulia members requests\n", n.Name)
+					hint := env.Adapt("see: tertulia members requests" + roomInHint(room.ID))
+					fmt.Fprintf(env.Out, "%q still needs your approval; %s\n", n.Name, hint)
 					continue
 				}
 				fmt.Fprintf(env.Out, "%q was waiting for approval, and can now join.\n", n.Name)

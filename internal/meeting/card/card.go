@@ -346,7 +346,7 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 var (
 	ErrNoCard = chat.Errorf(chat.CodeNotFound,
 		"This message is not a poll, a list or minutes.").WithHint(
-		"`tertulia cards` shows the polls, lists and minutes.")
+		"`tertulia cards ROOM` shows the polls, lists and minutes.")
 	ErrLate = chat.Errorf(chat.CodeExpired,
 		"The poll no longer accepts votes. This vote came too late, and does not count.")
 	ErrClosed = chat.Errorf(chat.CodeExpired, "This poll, vote or list is already closed.")

@@ -106,7 +106,7 @@ func phoneCalled(v *roomview.View, who string, members []chat.Member) (*roomview
 		if len(ids) > 1 {
 			list := strings.Join(ids, ", ")
 			return nil, chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(ids), who, list).
-				WithHint("Specify the person by node id, or by the sender_id in `tertulia members --json`.")
+				WithHint("Specify the person by node id, or by the sender_id in `tertulia members ROOM --json`.")
 		}
 		return found, nil
 	}

@@ -354,7 +354,7 @@ func (rs *joinRequests) Answer(r *replica.Room, who string, accept bool) (meant 
 		return false, nil
 	case len(found)+others > 1:
 		return true, chat.Errorf(chat.CodeAmbiguous, "%d newcomers are called %q.", len(found)+others, who).
-			WithHint("Specify the newcomer by peer id; see `tertulia members requests --json`.")
+			WithHint("Specify the newcomer by peer id; see `tertulia members requests ROOM --json`.")
 	}
 	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return a.Person == found[0].person })
 	given := answer{Answer: ordering.Answer{Person: found[0].person, Accepted: accept}, at: rs.host.Now()}

@@ -98,7 +98,7 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 	}
 	if found.Room == nil {
 		return found, chat.Errorf(chat.CodeNotFound, "Nobody called %q was found in this node's rooms.", person).
-			WithHint("`tertulia members` lists the members; add --json to list everybody who writes in the room.")
+			WithHint("`tertulia members ROOM` lists the members; add --json to list everybody who writes in the room.")
 	}
 	return found, nil
 }

@@ -303,7 +303,7 @@ func (r *Room) Accept(ctx context.Context, who string) error {
 	if err == nil && reply.Refused != "" {
 		return chat.Errorf(chat.CodeForbidden, "%s could not be let in.", x.name()).
 			WithHint(
-				"Send that person a new invite, so that they can ask to join again. Create it with: tertulia invite")
+				"Send that person a new invite, so that they can ask to join again. Create it with: tertulia invite ROOM")
 	}
 	return err
 }
@@ -340,10 +340,10 @@ func (r *Room) requestOf(ctx context.Context, who string) (x request, err error)
 		return x, err
 	case len(found) == 0:
 		return x, chat.Errorf(chat.CodeNotFound, "Nobody called %q is asking to join %s.", who, v.Meta.Name).
-			WithHint("`tertulia members requests` lists the pending requests.")
+			WithHint("`tertulia members requests ROOM` lists the pending requests.")
 	case len(found) > 1:
 		return x, chat.Errorf(chat.CodeAmbiguous, "%d newcomers are called %q.", len(found), who).
-			WithHint("Specify the newcomer by peer id; see `tertulia members requests --json`.")
+			WithHint("Specify the newcomer by peer id; see `tertulia members requests ROOM --json`.")
 	}
 	return found[0], nil
 }

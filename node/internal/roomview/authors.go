@@ -218,7 +218,7 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 	}
 	if len(called) == 0 {
 		return key, "", chat.Errorf(chat.CodeNotFound, "Nobody called %q was found in %s.", ref, v.Meta.Name).
-			WithHint("`tertulia members` lists the members; add --json to list everybody who writes in the room.")
+			WithHint("`tertulia members ROOM` lists the members; add --json to list everybody who writes in the room.")
 	}
 	var ids []string
 	for key, name = range called {
@@ -228,7 +228,7 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 		slices.Sort(ids)
 		list := strings.Join(ids, ", ")
 		return key, "", chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(called), ref, list).
-			WithHint("Specify the person by node id, or by the sender_id in `tertulia members --json`.")
+			WithHint("Specify the person by node id, or by the sender_id in `tertulia members ROOM --json`.")
 	}
 	return key, name, nil
 }
