@@ -637,3 +637,66 @@ func TestRemovedDeviceAndAnUnawareMemberDoNotSeemToBeTogether(t *testing.T) {
 		}
 	})
 }
+
+func TestDirectConversationGoesOnAfterTheDeviceThatDeliveredItIsUnlinked(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, bob := anaWithBob(t)
+		bob.stop()
+		room, _ := desk.writeTo("Bob", "request")
+		laptop := desk.linkNew("laptop")
+		laptop.untilInside(room)
+		time.Sleep(meetingTime)
+		switchOff(desk)
+		switchOn(bob)
+		laptop.host.Net.Meet(bob.Addrs())
+		bob.untilDirect(room, chat.WaitRequest, "request")
+		bob.succeeds(bob.AnswerRequest(t.Context(), room, true))
+		bob.writeTo("Ana", "answer")
+		time.Sleep(meetingTime)
+		switchOff(laptop, bob)
+		desk.workAlone(func() {
+			desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
+			desk.writeTo("Bob", "after")
+		})
+
+		switchOn(desk, bob)
+		desk.untilSaid(room, "", "request", "answer", "after")
+		bob.untilSaid(room, "", "request", "answer", "after")
+	})
+}
+
+func TestDeviceThatAnUnlinkedOneAdmittedGetsIntoADirectConversation(t *testing.T) {
+	t.Parallel()
+	for _, requester := range []string{"Ana", "Bob"} {
+		t.Run(requester, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				desk, bob := anaWithBob(t)
+				laptop, tablet := desk.linkNew("laptop"), bob.linkNew("tablet")
+				time.Sleep(time.Minute)
+				switchOff(tablet)
+				asker, recipient, name := desk, bob, "Bob"
+				if requester == "Bob" {
+					asker, recipient, name = bob, desk, "Ana"
+				}
+				room, _ := asker.writeTo(name, "request")
+				recipient.untilDirect(room, chat.WaitRequest, "request")
+				recipient.succeeds(recipient.AnswerRequest(t.Context(), room, true))
+				time.Sleep(time.Minute)
+				switchOff(desk, laptop, bob)
+				meetBriefly(laptop, tablet)
+				desk.workAlone(func() {
+					desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
+					desk.writeTo("Bob", "after")
+				})
+
+				switchOn(desk, tablet)
+				tablet.until("the tablet has the message", func() bool {
+					last := tablet.state(room).Last
+					return last != nil && last.Text == "after"
+				})
+			})
+		})
+	}
+}

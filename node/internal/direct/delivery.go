@@ -242,7 +242,8 @@ func (ds *Conversations) consider(
 func (ds *Conversations) takeOwn(ctx context.Context, genesis ordering.Run, g ordering.Genesis, l invite.Link) bool {
 	ds.rooms.Entering.Lock()
 	defer ds.rooms.Entering.Unlock()
-	if ds.rooms.Room(l.Room) != nil {
+	if r := ds.rooms.Room(l.Room); r != nil {
+		r.KeepOffer(l)
 		return true
 	}
 	return !ds.host.HasDeleted(ctx, l.Room) && !ds.people.Linked.LeftElsewhere(l.Room) && ds.join(ctx, genesis, g, l)
@@ -275,6 +276,7 @@ func (ds *Conversations) take(
 		if v.Room.State == chat.Failed || (crossed && leftBeforeAdmission) {
 			return r.JoinWith(ctx, l) == nil
 		}
+		r.KeepOffer(l)
 		return v.Meta.State != roomview.StateLeft
 	}
 	if ds.host.HasDeleted(ctx, l.Room) {

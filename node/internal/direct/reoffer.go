@@ -23,20 +23,21 @@ const (
 	missedRequestDelay = 2 * time.Second  // a letter in a shared group may say that the person has left
 )
 
-// reoffers returns the deliveries to connected devices of the other person that lack the room r.
+// reoffers returns the deliveries to connected devices of the other person that lack the room r, or are not its members.
 func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	v := r.View()
 	if v.Pair.Kind != chat.Direct || !v.Inside() || v.Pair.Blocked || v.Pair.SaidLeft == roomview.DepartureLeft {
 		return nil
 	}
-	lacksRoom := func(p host.Peer) bool { return p.Rooms != nil && !p.Rooms[r.ID] }
-	for d, p := range ds.host.Connections.Where(lacksRoom) {
-		hasLostRoom := slices.Contains(v.MembersOf(v.Pair.Other), d) // or it was admitted in advance
-		hasMissedRequest := !v.Member[d] && v.Authors.Joined(v.Pair.Other) && ds.Expects(r, d)
+	for d, p := range ds.host.Connections.Where(func(p host.Peer) bool { return p.Rooms != nil }) {
+		// A member may also lack the room because it was admitted in advance.
+		hasLostRoom := !p.Rooms[r.ID] && slices.Contains(v.MembersOf(v.Pair.Other), d)
+		// A device that has the room all the same may have been admitted by a device that was removed.
+		isOutside := !v.Member[d] && v.Authors.Joined(v.Pair.Other) && ds.Expects(r, d)
 		switch {
 		case hasLostRoom:
 			due = append(due, delivery{room: r, device: d, session: p.Session, shared: len(p.Rooms), delay: lostRoomDelay})
-		case hasMissedRequest:
+		case isOutside:
 			due = append(due, delivery{room: r, device: d, session: p.Session, shared: len(p.Rooms), delay: missedRequestDelay})
 		}
 	}
