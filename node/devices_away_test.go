@@ -884,3 +884,49 @@ func TestPinningAndArchivingFollowThePerson(t *testing.T) {
 		wantSettings("after a new message")
 	})
 }
+
+func TestWhatADeviceChangesAfterItsUnlinkingIsUndone(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop, bob)
+		edited, deleted := laptop.say("my account").ID, laptop.say("keep this").ID
+		spec := chat.CardSpec{Type: chat.CardPoll, Title: "When?", Options: []string{"Saturday", "Sunday"}}
+		changed, cast := bob.openCard(spec), bob.openCard(spec)
+		time.Sleep(meetingTime)
+		desk.vote(changed, 2)
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop, bob)
+		desk.workAlone(func() { desk.succeeds(desk.RemoveDevice(t.Context(), "laptop")) })
+		time.Sleep(time.Hour)
+		laptop.workAlone(func() {
+			laptop.does(chat.KindEdited, edited, "the finder's account")
+			laptop.does(chat.KindReacted, edited, "👍")
+			laptop.does(chat.KindDeleted, deleted, "")
+			laptop.vote(changed, 1)
+			laptop.vote(cast, 1)
+		})
+		meetBriefly(laptop, bob)
+		bob.workAlone(func() {
+			if bob.card(cast).Items[0].Count != 1 {
+				t.Fatal("the vote has not reached the member who does not know of the removal")
+			}
+		})
+		meetBriefly(desk, bob)
+
+		switchOn(desk, bob)
+		if m := desk.shown(deleted); m.Text != "keep this" {
+			t.Errorf("the desk shows %+v", m)
+		}
+		for _, r := range []*rig{desk, bob} {
+			if m := r.shown(edited); m.Text != "my account" || len(m.Reactions) > 0 {
+				t.Errorf("%s shows %+v", r.NodeID(), m)
+			}
+			for id, want := range map[string]int{changed: 1, cast: 0} {
+				if c := r.card(id); c.Items[0].Count != 0 || c.Items[1].Count != want {
+					t.Errorf("%s counts %+v", r.NodeID(), c.Items)
+				}
+			}
+		}
+	})
+}

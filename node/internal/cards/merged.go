@@ -21,13 +21,20 @@ import (
 
 // eachOpenPoll calls f with each poll that still takes votes.
 func (k *Manager) eachOpenPoll(ctx context.Context, r *replica.Room, f func(*board) error) error {
+	return k.eachUnclosedPoll(ctx, r, func(_ *roomCards, b *board) error {
+		if deadline := b.Until(); !deadline.IsZero() && !k.host.Now().Before(deadline) {
+			return nil
+		}
+		return f(b)
+	})
+}
+
+// eachUnclosedPoll is like eachOpenPoll, and includes the polls whose time is up.
+func (k *Manager) eachUnclosedPoll(ctx context.Context, r *replica.Room, f func(*roomCards, *board) error) error {
 	return k.withRoomCards(ctx, r, func(t *roomCards) error {
 		frames, err := t.listed(ctx)
 		for _, frame := range frames {
 			if !frame.Opening().Type.IsVote() || frame.Close() != nil {
-				continue
-			}
-			if deadline := frame.Until(); !deadline.IsZero() && !k.host.Now().Before(deadline) {
 				continue
 			}
 			b, err := t.board(ctx, frame.message.ID.String())
@@ -36,7 +43,7 @@ func (k *Manager) eachOpenPoll(ctx context.Context, r *replica.Room, f func(*boa
 			} else if err != nil {
 				return err
 			}
-			if err := f(b); err != nil {
+			if err := f(t, b); err != nil {
 				return err
 			}
 		}
@@ -135,7 +142,7 @@ func (k *Manager) MoveMergedVotes(ctx context.Context, r *replica.Room) error {
 	})
 }
 
-// voteAs writes a vote of a phone user, dated at. It returns once the vote is durable.
+// voteAs writes a vote with a person's key, dated at. It returns once the vote is durable.
 func (b *board) voteAs(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, m card.Move, at time.Time) error {
 	person := people.PersonKey(key)
 	m.Counter = b.Counter(person, &m, at)

@@ -27,23 +27,27 @@ type SpeakerPruner struct {
 // NewSpeakerPruner returns a new [SpeakerPruner] for the rooms of k.
 func NewSpeakerPruner(k *Manager) *SpeakerPruner { return &SpeakerPruner{manager: k, wake: wake.New()} }
 
-// OnCommit wakes Run if a commit may have removed somebody from the room. It is called on the room's goroutine
-// for every commit.
+// OnCommit wakes Run if a commit may have removed somebody from the room, or has a move of an unlinked device. It is called
+// on the room's goroutine for every commit.
 func (u *SpeakerPruner) OnCommit(r *replica.Room, w *storage.Write) {
 	mayRemove := func(e storage.Entry) bool {
 		isAdminAction := e.Entry.Kind == ordering.LineRemoved || e.Entry.Kind == ordering.LineDecision
 		isDeparture := e.Entry.Kind == ordering.LineLeft || e.Entry.Kind == ordering.KindLeave
 		return isAdminAction || isDeparture
 	}
-	if !slices.ContainsFunc(w.Entries, mayRemove) {
+	isMoveOfUnlinked := func(e storage.Entry) bool {
+		v := r.View()
+		return e.Entry.Kind == ordering.LineMove && v != nil && v.UnlinkedAtMS[e.Entry.Origin.Device] != 0
+	}
+	if !slices.ContainsFunc(w.Entries, mayRemove) && !slices.ContainsFunc(w.Entries, isMoveOfUnlinked) {
 		return
 	}
 	u.due.Store(r.ID, true)
 	u.wake.Wake()
 }
 
-// Run waits for ready to be closed, then takes departed people off speaker lists, and moves the votes of merged entries,
-// until ctx is done. It first checks all rooms, in case the node stopped between a removal and the corresponding move.
+// Run waits for ready to be closed, then takes departed people off speaker lists, moves the votes of merged entries, and undoes
+// those of unlinked devices, until ctx is done. It first checks all rooms, in case the node stopped between a removal and the corresponding move.
 func (u *SpeakerPruner) Run(
 	ctx context.Context,
 	ready <-chan struct{},
@@ -66,6 +70,9 @@ func (u *SpeakerPruner) Run(
 			}
 			if err := u.manager.MoveMergedVotes(ctx, r); err != nil && ctx.Err() == nil {
 				r.Log.Debug("could not move the votes of a merged entry", "err", err)
+			}
+			if err := u.manager.UndoVotesOfUnlinked(ctx, r); err != nil && ctx.Err() == nil {
+				r.Log.Warn("could not undo the votes of an unlinked device", "err", err)
 			}
 		}
 		select {

@@ -58,7 +58,10 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 			continue
 		}
 		switch {
-		case r.View().IsAfterLeavingBehind(&d) && !of.Line.Empty():
+		case r.View().MayBeByFinder(&d) && !of.Line.Empty():
+			if err := x.restoreUnread(ctx, r, &of); err != nil {
+				return false, err
+			}
 		case r.View().MayBeDisowned(&d) && !of.Line.Empty():
 			waits = true // following the offer would bring the message back
 		case roomview.IsVoidDeletion(&d, &of, overruled):

@@ -127,8 +127,7 @@ func (h *History) addAuthor(ctx context.Context, v *roomview.View, m *chat.Messa
 		m.Sender = cmp.Or(m.Sender, author.Name)
 	}
 	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
-	mayBeByFinder := v.IsAfterLeavingBehind(row) || v.IsAfterUnlinking(row)
-	if m.Kind.Said() && m.SenderID != "" && mayBeByFinder {
+	if m.Kind.Said() && m.SenderID != "" && v.MayBeByFinder(row) {
 		m.LeftBehind, m.Tag = true, m.SenderID[:8]
 	}
 	if h.people.Blocks.Hides(ctx, row.ClientKey) {

@@ -247,6 +247,7 @@ func affectsAllLines(old, v *roomview.View) bool {
 	return !maps.Equal(v.Names, old.Names) ||
 		!slices.Equal(v.Overruled, old.Overruled) ||
 		!maps.Equal(v.AdmittedInVain, old.AdmittedInVain) ||
+		!maps.Equal(v.UnlinkedAtMS, old.UnlinkedAtMS) ||
 		!slices.Equal(v.Timers, old.Timers) ||
 		!slices.Equal(v.Pinners(), old.Pinners())
 }

@@ -27,6 +27,11 @@ func (v *View) IsAfterUnlinking(line *storage.Row) bool {
 	return isUnlinked && line.WallMS > unlinkedAtMS
 }
 
+// MayBeByFinder reports whether a line was written after its device was unlinked or left behind.
+func (v *View) MayBeByFinder(line *storage.Row) bool {
+	return v.IsAfterUnlinking(line) || v.IsAfterLeavingBehind(line)
+}
+
 // RemovedByConsent reports whether a linked device has unlinked this one. It also covers a device that was
 // offline and has the removal only outside its graph, and that may never have written in the room.
 func (v *View) RemovedByConsent() bool {
