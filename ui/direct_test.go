@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
@@ -21,7 +22,7 @@ func TestPersonDialogCanBlockOrOpenDirectConversation(t *testing.T) {
 	s.Until("the call", onlyCall(n, "is blocked", "bob of  is blocked: true")) // The window passes no room.
 	s.Until("the question is gone", func() bool { return !s.SheetOpen() })
 	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
-	s.Press(phrase.WriteTo)
+	s.win.win.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	s.Until("it is open", func() bool { return s.loadedRoom() == "with-bob" && !s.SheetOpen() })
 	if s.win.room.Header.Invite.Visible() {
 		t.Error("one can invite there")

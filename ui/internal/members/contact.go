@@ -27,10 +27,12 @@ func (d *Dialogs) addActions(s *kit.Sheet, body *fyne.Container, name string, id
 		switch {
 		case a.Icon == action.IconWrite:
 			a.Primary = true
-			body.Add(kit.Padded(2, 6, 0, 0, kit.NewRow(sheets.RowWords(a), func() {
+			write := kit.NewRow(sheets.RowWords(a), func() {
 				s.Hide()
 				d.Write(a, name)
-			})))
+			})
+			body.Add(kit.Padded(2, 6, 0, 0, write))
+			s.First = write.Button // Enter would otherwise close the dialog, and the next text would go to the group
 		case a.Danger:
 			destructive = append(destructive, d.Row(s, a))
 		default:

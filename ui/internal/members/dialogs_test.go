@@ -40,6 +40,9 @@ func TestMemberListUpdatesLive(t *testing.T) {
 	}
 	change(func() { n.People[1].State = chat.PeerSuspected })
 	s.Until("one is away", func() bool { return seen(1).Below == phrase.Away && seen(1).Dot == "" })
+	second := seen(1).Title
+	change(func() { n.People[1].State, n.People[2].State = chat.PeerLeft, chat.PeerConnected })
+	s.Until("each keeps its place", func() bool { return seen(1).Title == second && seen(1).Dot == "" && seen(2).Dot != "" })
 	change(func() { n.People[1].State = chat.PeerConnected })
 	s.Until("it is back", func() bool { return seen(1).Below == phrase.Present })
 	sheetstest.OnTop[*kit.CardButton](s)[1].OnTap()

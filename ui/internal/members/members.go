@@ -70,9 +70,16 @@ func (d *Dialogs) KeepMembers(
 	room chat.Room,
 	members []chat.Member,
 ) {
+	places := make(map[string]int) // a card keeps its place while the list is open, so that a click opens the intended person
 	fill := func(members []chat.Member) {
-		var words []kit.CardWords
 		cards := roster.Cards(kit.Lang(), members)
+		for _, c := range cards {
+			if _, hasPlace := places[c.ID]; !hasPlace {
+				places[c.ID] = len(places)
+			}
+		}
+		slices.SortStableFunc(cards, func(a, b roster.Card) int { return places[a.ID] - places[b.ID] })
+		var words []kit.CardWords
 		for _, c := range cards {
 			words = append(words, cardWords(c))
 		}
