@@ -35,6 +35,7 @@ expires at about the same time. For an invite that you can revoke separately, pa
 		"`TIME` until the invite expires, such as 24h or 30d; 0 = never")
 	cmd.Flags().Uint64Var(&uses, "uses", 0, "maximum `NUMBER` of devices that can use the invite; 0 = no limit")
 	cmd.RunE = inRoom(env, flags, &o.Room, func(ctx context.Context, c *client.Client, id string, _ []string) error {
+		wasImplied := o.Room == ""
 		o.Room, o.Uses = id, int(uses)
 		link, err := c.Invite(ctx, o)
 		if err != nil {
@@ -51,6 +52,9 @@ expires at about the same time. For an invite that you can revoke separately, pa
 			return jsonline.Write(env.Out, line)
 		}
 		_, err = fmt.Fprintln(env.Out, link)
+		if wasImplied {
+			tellImpliedRoom(ctx, env, c, id)
+		}
 		elapsed := (o.Expires - time.Until(end)).Truncate(time.Minute) // 0 unless the invite is reused
 		printExpiry(env, "invite", end, o.Expires-elapsed)
 		tellReach(env, reach)
@@ -58,6 +62,16 @@ expires at about the same time. For an invite that you can revoke separately, pa
 	})
 	cmd.AddCommand(inviteListCommand(env), inviteRevokeCommand(env))
 	return cmd
+}
+
+// tellImpliedRoom names the room of an invite that the user has made without naming one, if there are several.
+func tellImpliedRoom(ctx context.Context, env command.Env, c *client.Client, id string) {
+	rooms, _ := c.Rooms(ctx) // the invite is printed already
+	for _, room := range rooms {
+		if room.ID == id && len(rooms) > 1 {
+			env.Tell(fmt.Sprintf("This invite is for the room %q.", room.Name), "Choose another room with --room.")
+		}
+	}
 }
 
 // expiryOf returns when an invite expires. A reused invite expires before the requested lifetime has passed.

@@ -60,3 +60,15 @@ type granting struct{ *apitest.Node }
 func (granting) Grant(_ context.Context, o chat.GrantOptions) (chat.Grant, string, error) {
 	return chat.Grant{Expires: apitest.Start.Add(o.Expires)}, "secret", nil
 }
+
+func TestInviteNamesItsRoomIfThatWasImplied(t *testing.T) {
+	n := apitest.New()
+	n.AddRoom("board", chat.Joined)
+	const remark = `This invite is for the room "lobby".`
+	if _, _, errs := commands.Ask(t, n, "invite"); !strings.Contains(errs, remark) {
+		t.Errorf("without a room, it says %q", errs)
+	}
+	if _, _, errs := commands.Ask(t, n, "invite", "lobby"); strings.Contains(errs, remark) {
+		t.Errorf("with a room, it says %q", errs)
+	}
+}
