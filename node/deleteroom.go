@@ -89,8 +89,9 @@ func whyPostponed(v *roomview.View) *chat.Error {
 			"“%s” will be deleted once your request for a direct conversation with one of its members is known to have arrived.", v.Meta.Name)
 	}
 	return chat.Errorf(chat.CodeConflict,
-		"The room “%s” will be deleted once the other members no longer need it. They may not know yet that you left, "+
-			"or lack your last messages, a file that this node carries for them, or its vote on the message order.",
+		"The room “%s” will be deleted once the other members no longer need it, or after 90 days. "+
+			"They may not know yet that you left, or lack your last messages, a file that this node carries for them, "+
+			"or its vote on the message order.",
 		v.Meta.Name)
 }
 

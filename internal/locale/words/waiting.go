@@ -138,8 +138,8 @@ func joinPending(w chat.Waiting) string {
 				joiningContinues + "that computer, or a member that it has met since, can be reached."
 		}
 		if w.Recorded {
-			return "Your request was received, and may still need an administrator's approval. No member can be reached now." +
-				joiningContinues + "one can."
+			return "Your request was received, and may still need an administrator's approval. No member has answered just now." +
+				joiningContinues + "one does."
 		}
 		return "None of the members in the invite can be reached." + joiningContinues + "one can" + unlessExpired
 	case chat.WaitMember:

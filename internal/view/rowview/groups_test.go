@@ -222,3 +222,15 @@ func TestAnAlbumIsUndeliveredWhileOneOfItsPicturesIsUnfetched(t *testing.T) {
 		t.Errorf("a fetched album stands at %d", got)
 	}
 }
+
+func TestUndeliveredRequestKeepsItsClockAfterTheUserUnlinksADevice(t *testing.T) {
+	ms := fakenode.Messages(2)
+	for i := range ms {
+		ms[i].Mine, ms[i].Received, ms[i].State = true, 1, chat.Final
+	}
+	ms[1].Kind, ms[1].Change.OwnDevice = chat.KindRemoved, true
+	rows := MessageRange{Messages: ms, Room: chat.Room{Members: 1, Kind: chat.Direct, State: chat.Joined}}.Rows()
+	if got := rows[1].Delivery; got != DeliveryLocal {
+		t.Errorf("the message stands at %d", got)
+	}
+}

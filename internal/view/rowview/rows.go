@@ -315,7 +315,8 @@ func (l MessageRange) deserted(m *chat.Message) bool {
 		return true
 	}
 	for i := len(l.Messages) - 1; i >= 0 && l.Messages[i].ID != m.ID; i-- {
-		if k := l.Messages[i].Kind; k == chat.KindRemoved || k == chat.KindLeft {
+		later := &l.Messages[i]
+		if hasGone := later.Kind == chat.KindRemoved || later.Kind == chat.KindLeft; hasGone && !later.Change.OwnDevice {
 			return true
 		}
 	}
