@@ -167,6 +167,31 @@ func TestFileOnOwnLinkedDeviceDoesNotCountAsDelivered(t *testing.T) {
 	})
 }
 
+func TestFileInARequestIsUndeliveredOnADeviceThatWasLinkedLater(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, bob := anaWithBob(t)
+		switchOff(bob)
+		room, _ := desk.writeTo("Bob", "hello")
+		file := must(desk.AddFile(t.Context(), "photo", strings.NewReader("a photo"), chat.FileOptions{}))(t)
+		id := must(desk.Send(t.Context(), chat.Draft{Room: room, File: file}))(t).ID
+		time.Sleep(time.Minute)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop)
+		switchOn(laptop, bob)
+		time.Sleep(meetingTime)
+		if m := must(bob.Info(t.Context(), room, id))(t).Message; m.File.State == chat.FileHere {
+			t.Fatal("Bob has downloaded the file of a request")
+		}
+		if m := must(laptop.Info(t.Context(), room, id))(t).Message; m.Received != 1 {
+			t.Errorf("%d people are said to have the file", m.Received)
+		}
+		bob.succeeds(bob.AnswerRequest(t.Context(), room, true))
+		laptop.until("the file is delivered", func() bool { return must(laptop.Info(t.Context(), room, id))(t).Message.Received == 2 })
+	})
+}
+
 func TestPhoneUsersFileIsUndeliveredUntilAnotherMemberFetchesIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -130,7 +130,9 @@ func (ds *Deliveries) Of(ctx context.Context, r *replica.Room, row *storage.Row)
 	}
 	f, tracked := ds.sentFileOf(row.ID, row.WallMS, row.Line.File)
 	f.id = files.ID(row.Line.File.ID)
-	return ds.deliveryOf(ctx, r.View(), f), tracked
+	// The recipient of a request downloads nothing before accepting it, so the message's arrival says nothing about its file.
+	isInRequest := r.View().Room.Waiting.Reason == chat.WaitConsent
+	return ds.deliveryOf(ctx, r.View(), f), tracked || isInRequest
 }
 
 func (ds *Deliveries) deliveryOf(ctx context.Context, v *roomview.View, f sentFile) Delivery {
