@@ -700,3 +700,40 @@ func TestDeviceThatAnUnlinkedOneAdmittedGetsIntoADirectConversation(t *testing.T
 		})
 	}
 }
+
+func TestReplacementThatRemovesItsAdmitterStaysInADirectConversation(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		desk, bob, cid := nodes[0], nodes[1], nodes[2]
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(bob, cid)
+		room, _ := laptop.writeTo("Bob", "request")
+		desk.untilInside(room)
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop)
+		switchOn(laptop, bob)
+		bob.untilDirect(room, chat.WaitRequest, "request")
+		bob.succeeds(bob.AnswerRequest(t.Context(), room, true))
+		time.Sleep(meetingTime)
+		switchOff(laptop, bob)
+
+		switchOn(desk)
+		replacement := desk.linkNew("replacement")
+		replacement.untilInside(room)
+		time.Sleep(meetingTime)
+		switchOff(desk)
+		replacement.succeeds(replacement.RemoveDevice(t.Context(), desk.NodeID()))
+		replacement.writeTo("Bob", "after")
+		switchOff(replacement)
+		meetBriefly(replacement, cid)
+		meetBriefly(cid, laptop) // the laptop repeats the removal in the conversation, where it lacks the replacement
+		meetBriefly(laptop, bob)
+
+		switchOn(replacement, bob)
+		bob.writeTo("Ana", "answer")
+		replacement.untilSaid(room, "", "request", "after", "answer")
+		bob.untilSaid(room, "", "request", "after", "answer")
+	})
+}

@@ -220,7 +220,9 @@ func (ds *Conversations) consider(
 		}
 		d = maker
 	}
-	if _, own := ds.people.KeyOf(g.Pair.From); own && (maker == self || ds.people.Linked.Has(maker)) {
+	// This device may have the room without being linked to its creator, which it has removed or not met yet.
+	isKnown := maker == self || ds.people.Linked.Has(maker) || ds.rooms.Room(l.Room) != nil
+	if _, own := ds.people.KeyOf(g.Pair.From); own && isKnown {
 		return ds.takeBack(ctx, d, run, g, l)
 	}
 	// The creating device may have been removed since.
@@ -243,8 +245,7 @@ func (ds *Conversations) takeOwn(ctx context.Context, genesis ordering.Run, g or
 	ds.rooms.Entering.Lock()
 	defer ds.rooms.Entering.Unlock()
 	if r := ds.rooms.Room(l.Room); r != nil {
-		r.KeepOffer(l)
-		return true
+		return ds.takeAgain(ctx, r, l)
 	}
 	return !ds.host.HasDeleted(ctx, l.Room) && !ds.people.Linked.LeftElsewhere(l.Room) && ds.join(ctx, genesis, g, l)
 }
@@ -276,8 +277,7 @@ func (ds *Conversations) take(
 		if v.Room.State == chat.Failed || (crossed && leftBeforeAdmission) {
 			return r.JoinWith(ctx, l) == nil
 		}
-		r.KeepOffer(l)
-		return v.Meta.State != roomview.StateLeft
+		return v.Meta.State != roomview.StateLeft && ds.takeAgain(ctx, r, l)
 	}
 	if ds.host.HasDeleted(ctx, l.Room) {
 		return false

@@ -44,6 +44,24 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	return due
 }
 
+// introductionTime is how long after connecting the introductions have made a peer share a room, if they can.
+const introductionTime = 5 * time.Second
+
+// takeAgain handles the offer of a room that this device has already, and reports whether the offer needs no repeating. If the
+// offering device, which l names, does not accept this one, this device asks it for a new admission. The old one may be by a device
+// that was removed, and nobody can invite to a direct conversation.
+func (ds *Conversations) takeAgain(ctx context.Context, r *replica.Room, l invite.Link) bool {
+	v, offerer := r.View(), l.Peers[0].Device
+	_, isUnaware := ds.host.Connections.Unaware(r.ID)[offerer]
+	switch {
+	case !isUnaware || !v.Inside() || v.Pair.Blocked || ds.UsesMailbox(offerer):
+		return true
+	case !v.Unaccepted() && ds.host.Connections.Age(offerer) < introductionTime:
+		return false
+	}
+	return r.JoinWith(ctx, l) == nil
+}
+
 // offerInstead handles a request for a new direct room between two people who have one already. It sends the requester
 // the genesis entry of the existing room, to which the requester then moves its messages. It reports whether the request
 // must be refused: the requester has taken the existing room or has not answered, or the existing room is itself a

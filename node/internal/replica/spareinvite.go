@@ -23,7 +23,6 @@ type spareInvite struct {
 	isByUser bool                          // the user entered the invite, so it is stored
 	askedIn  map[ordering.DeviceKey]uint64 // the session in which each inviter was asked about this device
 	isNeeded bool                          // an inviter has answered that this device is no member
-	isOffer  bool                          // see KeepOffer
 }
 
 // KeepInvite keeps l in memory as the spare invite. An invite that the user has entered takes precedence over l.
@@ -32,16 +31,6 @@ func (r *Room) KeepInvite(l invite.Link) {
 	r.calls.tryPost(func() {
 		if !r.joining.spare.isByUser {
 			r.joining.spare = spareInvite{link: l}
-		}
-	})
-}
-
-// KeepOffer is like KeepInvite, for a link to a device that has offered this direct conversation. The link serves only if this
-// device's admitter turns out to be removed, and any other spare invite takes precedence over it.
-func (r *Room) KeepOffer(l invite.Link) {
-	r.calls.tryPost(func() {
-		if spare := &r.joining.spare; spare.link.Name == "" || spare.isOffer {
-			*spare = spareInvite{link: l, isOffer: true}
 		}
 	})
 }
@@ -92,9 +81,6 @@ func (j *joining) loadSpare(ctx context.Context) error {
 func (j *joining) rejoinWithSpare() {
 	l, self := j.spare.link, j.state.self.Device
 	if l.Name == "" || j.state.meta.State != string(chat.Joined) {
-		return
-	}
-	if j.spare.isOffer && j.state.isRemoved() {
 		return
 	}
 	isRejected := j.strangers.removedAdmitter() != ordering.DeviceKey{} || j.View().Unaccepted()
