@@ -735,5 +735,9 @@ func TestReplacementThatRemovesItsAdmitterStaysInADirectConversation(t *testing.
 		bob.writeTo("Ana", "answer")
 		replacement.untilSaid(room, "", "request", "after", "answer")
 		bob.untilSaid(room, "", "request", "after", "answer")
+		lines := must(bob.Page(t.Context(), chat.PageQuery{Room: room}))(t).Messages
+		if removals := slices.DeleteFunc(lines, func(m chat.Message) bool { return m.Kind != chat.KindRemoved }); len(removals) != 1 {
+			t.Errorf("one removal is shown as %+v", removals)
+		}
 	})
 }

@@ -118,15 +118,35 @@ type RemovalID struct {
 func (g *Graph) RemovalIDs() (ids []RemovalID) {
 	m := &g.members
 	for _, removal := range m.where(m.all, (*fact).removes) {
-		id := RemovalID{Device: removal.device}
-		for _, earlier := range m.of(removal.past, removal.device) {
-			if earlier.removes() {
-				id.Earlier++
-			}
-		}
-		ids = append(ids, id)
+		ids = append(ids, m.removalID(removal))
 	}
 	return ids
+}
+
+func (m *membership) removalID(removal *fact) RemovalID {
+	id := RemovalID{Device: removal.device}
+	for _, earlier := range m.of(removal.past, removal.device) {
+		if earlier.removes() {
+			id.Earlier++
+		}
+	}
+	return id
+}
+
+// RepeatedUnlinkings returns the entries by which a person has removed one of their devices, if a concurrent entry that comes
+// earlier in the tentative order does the same. Each of the person's other devices writes such an entry.
+func (g *Graph) RepeatedUnlinkings() (repeated []ordering.EntryID) {
+	m := &g.members
+	isUnlinking := func(f *fact) bool { return f.removes() && f.consented }
+	for _, removal := range m.where(m.all, isUnlinking) {
+		for _, other := range m.of(m.all, removal.device) {
+			if isUnlinking(other) && other.at.Compare(removal.at) < 0 && m.removalID(other) == m.removalID(removal) {
+				repeated = append(repeated, removal.at.EntryID)
+				break
+			}
+		}
+	}
+	return repeated
 }
 
 // AdmittedSinceLeave reports whether the member d was admitted after the first Leave that follows the entry from in its

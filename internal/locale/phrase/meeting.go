@@ -20,7 +20,7 @@ const (
 // Meeting texts shared by the window and the web page.
 const (
 	MeetUnsent    = "Your vote waits to be sent. No other member’s computer has it yet."
-	MeetStranded  = "Nobody else has your vote. Because you were removed, it may never count."
+	MeetStranded  = "This computer was removed, and does not know whether your vote has reached anybody."
 	MeetNoQuorum  = "The quorum is not reached: {{.Some}} of the {{.All}} votes needed."
 	MeetAlone     = "Nobody else is online. Votes that have not reached you yet may not count. Until the close is final, a vote by somebody who has not heard of it may still count."
 	MeetAway      = "Away: {{.Names}}. Votes that have not reached this computer may not count. Until the close is final, a vote by somebody who has not heard of it may still count."

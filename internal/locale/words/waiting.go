@@ -279,7 +279,7 @@ func RoomWaiting(r *chat.Room) string {
 // IsHeldByBlock reports whether the user has blocked the other person of r, who lacks a message, a file or a change of the user.
 func IsHeldByBlock(r *chat.Room) bool {
 	isLacking := r.UndeliveredChange || r.UndeliveredFiles > 0 || isUnconfirmed(r.Last)
-	return r.Waiting.Reason == chat.WaitBlocked && isLacking
+	return r.Waiting.Reason == chat.WaitBlocked && !r.Waiting.Removed && isLacking
 }
 
 // isUnconfirmed reports whether m, which may be nil, is a message of the user that no other member or mailbox is known to have.

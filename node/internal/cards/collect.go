@@ -3,12 +3,14 @@ package cards
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 )
 
 // Timeouts and poll intervals for fetching moves before a card is closed.
@@ -97,10 +99,17 @@ func (c *collection) advance(ctx context.Context, r *replica.Room, b *board, off
 	return time.Time{}, err
 }
 
-// titlesOf returns the sorted names of the people who own the devices.
+// titlesOf returns the sorted titles of the devices. A title names the computer too if its owner has another that is not among them.
 func titlesOf(v *roomview.View, devices []ordering.DeviceKey) (titles []string) {
 	for _, d := range devices {
-		titles = append(titles, v.TitleOf(d))
+		title := v.TitleOf(d)
+		isOwnersOther := func(m dag.Member) bool {
+			return !m.Former && v.FirstOf(m.Device) == v.FirstOf(d) && !slices.Contains(devices, m.Device)
+		}
+		if namesComputer := strings.HasSuffix(title, ")"); !namesComputer && slices.ContainsFunc(v.Members, isOwnersOther) {
+			title += " (" + v.Names[d] + ")"
+		}
+		titles = append(titles, title)
 	}
 	slices.Sort(titles)
 	return slices.Compact(titles)

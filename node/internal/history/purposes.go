@@ -22,6 +22,10 @@ func (h *History) addPurpose(ctx context.Context, r *replica.Room, m *chat.Messa
 		m.Change.OwnDevice = true
 	case clientid.OwnDevice:
 		h.addOwnDevice(ctx, r, m, row)
+		if slices.Contains(r.View().RepeatedUnlinkings, row.ID) {
+			m.Kind, m.Change = chat.KindUnknown, chat.Change{}
+			m.Hidden = true
+		}
 	case clientid.MailboxMoved:
 		m.Change.Moved = m.Kind == chat.KindMailboxAdded
 	case clientid.Lapsed:

@@ -248,6 +248,7 @@ func affectsAllLines(old, v *roomview.View) bool {
 		!slices.Equal(v.Overruled, old.Overruled) ||
 		!maps.Equal(v.AdmittedInVain, old.AdmittedInVain) ||
 		!maps.Equal(v.UnlinkedAtMS, old.UnlinkedAtMS) ||
+		!slices.Equal(v.RepeatedUnlinkings, old.RepeatedUnlinkings) ||
 		!slices.Equal(v.Timers, old.Timers) ||
 		!slices.Equal(v.Pinners(), old.Pinners())
 }
@@ -325,6 +326,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.AdmittedInVain = g.AdmittedInVain()
 	v.MemberSinceMS, _ = g.MemberSince(vs.Host.Device)
 	v.RemovalIDs = g.RemovalIDs()
+	v.RepeatedUnlinkings = g.RepeatedUnlinkings()
 	v.Missed = vs.missedDevices(v)
 	vs.addMissedDepartures(v)
 	v.LostInvite = vs.lostInvite(v)
@@ -372,6 +374,7 @@ func copyMembers(v, old *roomview.View) {
 	v.AdmittedInVain = old.AdmittedInVain
 	v.MemberSinceMS = old.MemberSinceMS
 	v.RemovalIDs = old.RemovalIDs
+	v.RepeatedUnlinkings = old.RepeatedUnlinkings
 	v.Missed = old.Missed
 	v.LostInvite = old.LostInvite
 	v.Uninvited = old.Uninvited

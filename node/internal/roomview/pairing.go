@@ -169,7 +169,7 @@ func (v *View) ShowPair(onlineElsewhere bool) {
 	}
 	switch reason := v.pairWaits(); {
 	case reason != "":
-		c.Waiting = chat.Waiting{Reason: reason, Members: []string{c.Name}}
+		c.Waiting = chat.Waiting{Reason: reason, Members: []string{c.Name}, Removed: v.Pair.Blocked && v.Over()}
 	case !c.Waiting.Restored && c.Waiting.Reason != chat.WaitSplit: // these two waits do not end by themselves
 		c.Waiting = chat.Waiting{}
 	}

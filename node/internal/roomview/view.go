@@ -106,6 +106,8 @@ type View struct {
 	RemovedAgain map[ordering.DeviceKey]int64
 	// RemovalIDs is the result of dag.Graph.RemovalIDs.
 	RemovalIDs []dag.RemovalID
+	// RepeatedUnlinkings is the result of dag.Graph.RepeatedUnlinkings.
+	RepeatedUnlinkings []ordering.EntryID
 	// AdmittedInVain is the result of dag.Graph.AdmittedInVain.
 	AdmittedInVain map[ordering.DeviceKey]uint64
 	// MemberSinceMS is the result of dag.Graph.MemberSince for this device.
