@@ -75,7 +75,10 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 
 // isStillNeeded reports whether deleting a room that was left could lose something that others have yet to receive.
 func (n *Node) isStillNeeded(r *replica.Room) bool {
-	return r.View().StillNeeded() || n.directs.NeedsGroup(r.View())
+	v := r.View()
+	// The members tell a removed device nothing, so it cannot learn that they have such a file.
+	mayHaveLastCopy := v.Removed && !v.Private() && n.cache.Deliveries.HasFileOfLeaver(n.host.Ctx, r)
+	return v.StillNeeded() || n.directs.NeedsGroup(v) || mayHaveLastCopy
 }
 
 // whyPostponed returns the error that explains why a room is not deleted yet.
@@ -83,6 +86,10 @@ func whyPostponed(v *roomview.View) *chat.Error {
 	if v.Entries == 0 {
 		return chat.Errorf(chat.CodeConflict,
 			"Your request to join “%s” will be deleted once a member has learnt that you withdrew it.", v.Meta.Name)
+	}
+	if v.Removed && !v.StillNeeded() {
+		return chat.Errorf(chat.CodeConflict,
+			"“%s” will be deleted within 30 days. This computer may have the last copy of a file whose sender has left.", v.Meta.Name)
 	}
 	if !v.StillNeeded() {
 		return chat.Errorf(chat.CodeConflict,

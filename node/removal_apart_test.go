@@ -2,6 +2,7 @@ package node
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"testing"
 	"time"
@@ -739,5 +740,55 @@ func TestReplacementThatRemovesItsAdmitterStaysInADirectConversation(t *testing.
 		if removals := slices.DeleteFunc(lines, func(m chat.Message) bool { return m.Kind != chat.KindRemoved }); len(removals) != 1 {
 			t.Errorf("one removal is shown as %+v", removals)
 		}
+	})
+}
+
+func TestRemovedMemberKeepsTheLastCopyOfALeaversFileWhenItDeletesTheRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		time.Sleep(meetingTime)
+		switchOff(nodes...)
+		ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid")) })
+		switchOn(bob, cid)
+		video := bob.sendsVideo()
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		switchOff(bob, cid)
+		ana.workAlone(func() { fetchesOnRequest(ana) })
+		meetBriefly(ana, cid)
+		cid.workAlone(func() {
+			cid.succeeds(cid.LeaveRoom(t.Context(), lobby))
+			if err := cid.DeleteRoom(t.Context(), lobby, false); chat.CodeOf(err) != chat.CodeConflict {
+				t.Fatalf("the deletion ends with %v", err)
+			}
+		})
+
+		switchOn(ana, cid)
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.ReadFile(t.Context(), lobby, video, io.Discard))
+		switchOff(ana, cid)
+		time.Sleep(5 * aWeek)
+		switchOn(cid)
+		cid.until("the room is deleted", func() bool { return len(cid.rooms.All()) == 0 })
+	})
+}
+
+func TestFilesOfABlockedPersonTravelThroughTheBlockerToTheOtherMembers(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		bob.succeeds(bob.SetBlocked(t.Context(), lobby, "Ana", true))
+		time.Sleep(meetingTime)
+		switchOff(nodes...)
+		var small, large string
+		ana.workAlone(func() { small, large = ana.sends("note.txt", []byte("a note"), "").ID, ana.sendsVideo() })
+		meetBriefly(ana, bob)
+		switchOn(bob, cid)
+		time.Sleep(meetingTime)
+		cid.wantFile(small, chat.FileHere)
+		cid.succeeds(cid.ReadFile(t.Context(), lobby, large, io.Discard))
 	})
 }

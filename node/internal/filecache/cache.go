@@ -128,7 +128,7 @@ func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 			}
 			c.Deliveries.came(r, e.Entry, e.Line.File)
 			hasNewRecipient := e.Entry.Kind == ordering.LineJoined
-			if isLarge(e.Line.File) || e.Entry.Kind == ordering.LineDeleted || hasNewRecipient {
+			if c.isToCarry(r, e.Entry.Origin.Device, e.Line.File) || e.Entry.Kind == ordering.LineDeleted || hasNewRecipient {
 				c.ScheduleCarrying()
 			}
 		}
@@ -141,7 +141,7 @@ func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 		if o.Line.File == nil {
 			continue
 		}
-		if isLarge(o.Line.File) {
+		if c.isToCarry(r, o.ID.Origin.Device, o.Line.File) {
 			c.ScheduleCarrying()
 		}
 		if e, _, err := c.host.Store.Entry(context.Background(), r.ID, o.ID); err == nil { // on error, tracking begins at the next startup
@@ -194,8 +194,12 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 // acceptsFrom reports whether an author's files may be downloaded without a request.
 func (c *Cache) acceptsFrom(v *roomview.View, author ordering.DeviceKey) bool {
 	awaitsConsent := v.Pair.Kind == chat.Direct && !v.Pair.Agreed
+	return !awaitsConsent && !v.Leaving && !c.isBlocked(v, author)
+}
+
+func (c *Cache) isBlocked(v *roomview.View, author ordering.DeviceKey) bool {
 	owner, _ := v.Authors.Owner(author)
-	return !awaitsConsent && !v.Leaving && !c.people.Blocks.Has(owner.Person)
+	return c.people.Blocks.Has(owner.Person)
 }
 
 // FetchWaiting starts, in the background, the automatic downloads of a room's recent files. It is called when a

@@ -123,7 +123,7 @@ func (k *carrier) pass(ctx context.Context) (unfinished bool, err error) {
 // its message is no longer recent, or has disappeared here.
 func (k *carrier) missing(ctx context.Context) ([]attachment, error) {
 	isAlone := func(r *replica.Room) bool { return !r.View().HasFileSources() }
-	list, err := k.recentLarge(ctx, slices.DeleteFunc(slices.Clone(k.rooms.All()), isAlone))
+	list, err := k.recentToCarry(ctx, slices.DeleteFunc(slices.Clone(k.rooms.All()), isAlone))
 	if err != nil {
 		return nil, err
 	}
@@ -140,9 +140,9 @@ func (k *carrier) missing(ctx context.Context) ([]attachment, error) {
 	return list, nil
 }
 
-// recentLarge returns the large files of the recent messages that are shown, in those rooms whose files this
+// recentToCarry returns the files to carry of the recent messages that are shown, in those rooms whose files this
 // node carries.
-func (c *Cache) recentLarge(ctx context.Context, rooms []*replica.Room) (list []attachment, err error) {
+func (c *Cache) recentToCarry(ctx context.Context, rooms []*replica.Room) (list []attachment, err error) {
 	since := c.host.Now().Add(-DeliveryPeriod)
 	for _, r := range rooms {
 		if !carriesIn(r.View()) {
@@ -154,7 +154,7 @@ func (c *Cache) recentLarge(ctx context.Context, rooms []*replica.Room) (list []
 			}
 			isRecent := entrytext.WrittenAt(row.WallMS).After(since)
 			isShown := row.Kind.Said() && !row.Hidden && !row.Dismissed
-			if isLarge(row.Line.File) && isRecent && isShown && !c.isDeleted(ctx, r, &row) {
+			if c.isToCarry(r, row.ID.Origin.Device, row.Line.File) && isRecent && isShown && !c.isDeleted(ctx, r, &row) {
 				list = append(list, attachmentOf(r, &row))
 			}
 		}
@@ -162,9 +162,13 @@ func (c *Cache) recentLarge(ctx context.Context, rooms []*replica.Room) (list []
 	return list, nil
 }
 
-// isLarge reports whether f is a file of a size that members carry.
-func isLarge(f *ordering.File) bool {
-	return f != nil && f.Size >= chat.DefaultFetchBelow && f.Size <= files.MaxSize
+// isToCarry reports whether f, which may be nil, is a file that this node downloads only for other members: a large one, or one of
+// a blocked author.
+func (c *Cache) isToCarry(r *replica.Room, author ordering.DeviceKey, f *ordering.File) bool {
+	if f == nil || f.Size > files.MaxSize {
+		return false
+	}
+	return f.Size >= chat.DefaultFetchBelow || c.isBlocked(r.View(), author)
 }
 
 // isDeleted reports whether a message that still stores its file is shown as deleted.
@@ -189,7 +193,9 @@ func (c *Cache) mayCarry(f attachment) bool {
 		others--
 	}
 	isNeeded := others > 0 || v.HasLeft(author) || len(v.Leavers) > 0
-	return isNeeded && carriesIn(v) && c.acceptsFrom(v, author)
+	// A block must not keep a file from the other members of a group.
+	isForGroup := others > 0 && !v.Private() && !v.Leaving
+	return isNeeded && carriesIn(v) && (isForGroup || c.acceptsFrom(v, author))
 }
 
 // findHolder asks the connected peers for a complete copy of f. It skips the peers in silent, and adds those that do
@@ -305,7 +311,7 @@ func (c *Cache) evictDeleted(ctx context.Context) error {
 		if !gone {
 			continue
 		}
-		shown, err := c.recentLarge(ctx, c.rooms.All())
+		shown, err := c.recentToCarry(ctx, c.rooms.All())
 		if err != nil {
 			return err
 		}

@@ -81,6 +81,20 @@ func (ds *Deliveries) Owes(r *replica.Room) bool {
 	})
 }
 
+// HasFileOfLeaver reports whether this device has a recent file whose sender has left the room, and may have given it the last copy.
+// It reports true after an error.
+func (ds *Deliveries) HasFileOfLeaver(ctx context.Context, r *replica.Room) bool {
+	for row, err := range ds.host.Store.FilesSince(ctx, r.ID, ds.host.Now().Add(-DeliveryPeriod)) {
+		if err != nil {
+			return true
+		}
+		if r.View().HasLeft(row.ID.Origin.Device) && ds.store.Has(files.ID(row.Line.File.ID)) {
+			return true
+		}
+	}
+	return false
+}
+
 // mustHandOver reports whether this device passes on another device's file before it stops taking part. If the sender
 // has left, or a member has cleared the file, this device may have the last copy. If this device carries the file, the other
 // members may never meet its sender.
