@@ -47,6 +47,9 @@ func newPhrase(format string, args []any) *Phrase {
 	}
 	p := &Phrase{Key: format}
 	for _, arg := range args {
+		if text, isBytes := arg.([]byte); isBytes { // Sprint would list the numbers
+			arg = string(text)
+		}
 		p.Args = append(p.Args, fmt.Sprint(arg))
 	}
 	return p

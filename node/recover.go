@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	core "tertulia/ordering/room"
 )
@@ -79,8 +80,12 @@ func (n *Node) repeatUndoneLeaves() {
 // leaveAgain leaves a room. If the creator's old instance has the only vote, it recovers the room first, because
 // nobody could do that afterwards.
 func (n *Node) leaveAgain(ctx context.Context, r *replica.Room) {
+	delay := leaveAgainAfter
+	if withdrawn, _ := n.host.Store.Get(ctx, host.SettingWithdrawn+r.ID.String()); withdrawn != nil {
+		delay = 0 // the device has written nothing, and is listed as a member until it leaves
+	}
 	select {
-	case <-time.After(leaveAgainAfter):
+	case <-time.After(delay):
 	case <-ctx.Done():
 		return
 	}

@@ -289,3 +289,26 @@ func wantRenames(r *rig, want ...string) {
 		r.t.Errorf("%s shows the renames %q, want %q", r.NodeID(), got, want)
 	}
 }
+
+func TestRestoredDeviceRecoversItsDirectRoomWithAPersonWhoWasRemovedFromTheGroup(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		backup := bob.backup()
+		room, _ := bob.writeTo("Cid", "hello")
+		cid.untilDirect(room, chat.WaitRequest, "hello")
+		cid.succeeds(cid.AnswerRequest(t.Context(), room, true))
+		bob.untilDirect(room, "", "hello")
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		time.Sleep(time.Minute)
+		switchOff(cid)
+		bob = bob.restoredFrom(backup)
+		time.Sleep(meetingTime)
+
+		switchOn(cid)
+		cid.host.Net.Meet(bob.Addrs())
+		must(cid.Send(t.Context(), chat.Draft{Room: room, Text: "still there?"}))(t)
+		time.Sleep(meetingTime)
+		bob.untilDirect(room, "", "hello", "still there?")
+	})
+}

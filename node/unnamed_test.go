@@ -129,8 +129,11 @@ func TestGuestThatWasAdmittedAfterWithdrawingLeavesThroughAnUnnamedMember(t *tes
 		switchOff(ana, bob)
 
 		switchOn(cid, bob)
-		for range meetingTime / time.Second {
+		for elapsed := range meetingTime / time.Second {
 			time.Sleep(time.Second)
+			if members := bob.state(lobby).Members; members != 2 && elapsed >= 5 {
+				t.Fatalf("after %d seconds, the room has %d members", elapsed, members)
+			}
 			if online := bob.state(lobby).Online; online != 1 {
 				t.Fatalf("%d members are online", online)
 			}

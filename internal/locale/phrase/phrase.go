@@ -24,7 +24,7 @@ const (
 	Accept         = "Accept"
 	NotAccepted    = "has not accepted yet"
 	WaitRequest    = "{{.Names}} wants to chat with you. Until you accept, they won’t know that you have seen their messages."
-	WaitOver       = "{{.Names}} has refused or left this conversation, so messages with a clock are not delivered. After a refusal, requests are ignored for a week."
+	WaitOver       = "{{.Names}} has refused or left this conversation, so nothing more is delivered here. After a refusal, requests are ignored for a week."
 	WaitBlocked    = "You have blocked {{.Names}}."
 	WaitUnblocking = "You have blocked {{.Names}}. Your last message, edit or deletion does not reach them until you unblock them."
 	Outsiders      = "Careful: this chat is no longer just between the two of you. It can also be read by {{.Names}}."

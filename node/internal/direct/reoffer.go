@@ -97,7 +97,11 @@ func (ds *Conversations) takeBack(
 	g ordering.Genesis,
 	l invite.Link,
 ) bool {
+	// A removal from a group does not end a conversation that this device has asked for.
 	l.Name = ds.rooms.LastDevicesOf(g.Pair.To)[from]
+	if l.Name == "" && genesis.Origin().Device == ds.host.Device {
+		l.Name = ds.rooms.NameOnDevice(from, g.Pair.To)
+	}
 	if l.Name == "" {
 		return false
 	}

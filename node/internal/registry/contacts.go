@@ -188,6 +188,21 @@ func (g *Registry) LastDevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]st
 	return homes
 }
 
+// NameOnDevice returns the name that p has used on d in any room, even if an administrator has removed d since. It returns "" if d
+// is not known as p's, or p has unlinked d.
+func (g *Registry) NameOnDevice(d ordering.DeviceKey, p ordering.PersonKey) string {
+	if g.UnlinkedDevices()[d] {
+		return ""
+	}
+	for _, r := range g.All() {
+		if authors := r.View().Authors; authors.IsOwnDevice(d, p) {
+			name, _ := authors.NameOf(d, p)
+			return name
+		}
+	}
+	return ""
+}
+
 // UnlinkedDevices returns the devices that their owners have removed from any room.
 func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]bool {
 	unlinked := make(map[ordering.DeviceKey]bool)
