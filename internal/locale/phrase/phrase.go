@@ -376,6 +376,7 @@ const (
 
 	WaitNobody     = "Nobody else is online. Keep Tertulia open, and your messages are delivered as soon as somebody is."
 	WaitOther      = "{{.Name}} is not online. Keep Tertulia open, and your messages are delivered as soon as {{.Name}} is back."
+	WaitAcceptFile = "{{.Name}} has not accepted yet. Your file is downloaded after that, while Tertulia is open here."
 	WaitStranger   = "You no longer share a conversation with {{.Name}}, so your last message may never arrive."
 	WaitConsent    = "Not delivered yet. Keep Tertulia open: {{.Name}} gets your request and your messages once you are connected, unless they refused you in the past week, or have left every conversation that you shared. If a request from another computer of yours has arrived first, they must accept that one."
 	WaitDiffers    = "Something is wrong: this conversation is not the same for everybody. The command “tertulia verify” shows the difference."
@@ -405,7 +406,7 @@ const (
 	WaitApproval   = "An admin has to let you in. You can write here as soon as somebody does."
 	WaitAdmins     = "An admin has to let you in: {{.Names}}. You can write here as soon as somebody does."
 	WaitNoAdmin    = "An admin has to let you in, and none can be reached now: {{.Names}}. You can write here as soon as somebody does."
-	WaitDeclined   = "An admin did not let you in. If they change their mind, you join automatically. To ask again, you need a new invite."
+	WaitDeclined   = "An admin did not let you in. If they change their mind before your invite is revoked, you join automatically. To ask again, you need a new invite."
 	WaitMoment     = "You can write here in a moment."
 	WaitLinked     = "This conversation comes from your other computer, {{.Names}}. Joining continues when that computer, or a member that it has met since, can be reached."
 	WaitRecorded   = "Your request was received, and may still need an admin’s approval. Nobody from this conversation has answered just now. You get the answer when Tertulia is open here and at a member who has it."

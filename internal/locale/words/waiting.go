@@ -186,7 +186,8 @@ func joinFailed(w chat.Waiting) string {
 	case chat.WaitNewer:
 		return "This room needs a newer Tertulia. Update this one, then join again."
 	case chat.WaitDeclined:
-		return "An administrator did not let you in. If they change their mind, you join automatically. " +
+		return "An administrator did not let you in. " +
+			"If they change their mind before your invite is revoked, you join automatically. " +
 			"To ask again, you need a new invite."
 	case chat.WaitDisk:
 		return "The room could not be saved on the disk. Free some space, then join again."
@@ -251,12 +252,12 @@ func RoomWaiting(r *chat.Room) string {
 	switch {
 	case hasMessage && r.Last.Received > 1:
 		return text + "Your last message has been delivered."
+	case hasMessage && r.Last.File != nil && r.Online > 1:
+		return text + "Your file is downloaded after that."
 	case r.Waiting.Removed && !hasMessage:
 		return text + "You no longer share a room, so your request may never arrive."
 	case r.Waiting.Removed:
 		return text + "You no longer share a room, so your last message may never arrive."
-	case hasMessage && r.Last.File != nil && r.Online > 1:
-		return text + "Your file is downloaded after that."
 	case len(names) == 0 && hasMessage && r.Online > 1:
 		return text + "Your last message has not been delivered, although you are both online. " +
 			"They may not take requests from you, or may have deleted every room that you shared. " +

@@ -93,6 +93,8 @@ func DeliveryText(lang locale.Language, r *chat.Room) string {
 	switch {
 	case !awaitsDelivery(r):
 		return ""
+	case r.Waiting.Reason == chat.WaitConsent && r.Online > 1 && r.Last != nil && r.Last.File != nil:
+		text = phrase.WaitAcceptFile
 	case isRequestToStranger(r):
 		text = phrase.WaitStranger
 	case r.Waiting.Reason == chat.WaitConsent:

@@ -169,3 +169,12 @@ func TestBlockHoldsBackAnEarlierFile(t *testing.T) {
 		t.Errorf("removing the conversation is confirmed with %q", got)
 	}
 }
+
+func TestFileInARequestWaitsForTheAcceptanceWhileBothAreConnected(t *testing.T) {
+	last := &chat.Message{Kind: chat.KindText, Mine: true, Received: 1, File: &chat.File{State: chat.FileHere}}
+	r := chat.Room{Name: "Bob", Kind: chat.Direct, State: chat.Joined, Members: 2, Online: 2, Last: last}
+	r.Waiting = chat.Waiting{Reason: chat.WaitConsent, Removed: true}
+	if got := DeliveryText(locale.English, &r); !strings.HasPrefix(got, "Bob has not accepted yet.") {
+		t.Errorf("the text is %q", got)
+	}
+}
