@@ -298,3 +298,19 @@ func TestDirectRequestReachesHeadlessNodesOwnerWhoNeverWrote(t *testing.T) {
 		bob.untilDirect(room, chat.WaitRequest, "psst")
 	})
 }
+
+func TestNameOfAPartnerWhoHasLeftTheGroupDoesNotLeadToANamesake(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		room, _ := ana.writeTo("Bob", "hello")
+		bob.untilDirect(room, chat.WaitRequest, "hello")
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		cid.succeeds(cid.SetUsername(t.Context(), "Bob"))
+		time.Sleep(time.Minute)
+		if opened, err := ana.OpenDirect(t.Context(), "", "", "Bob"); chat.CodeOf(err) != chat.CodeAmbiguous {
+			t.Errorf("the name leads to %+v, with the error %v", opened.With, err)
+		}
+	})
+}

@@ -1,6 +1,7 @@
 package terminal_test
 
 import (
+	"context"
 	"strings"
 	"testing"
 
@@ -39,5 +40,24 @@ func TestDirectAcceptRefuseAndBlockCommands(t *testing.T) {
 	}
 	if got := said(t, n); strings.Contains(got, "psst") {
 		t.Errorf("the lobby has %q", got)
+	}
+}
+
+// withPartner is a node whose user has a direct conversation with somebody called Bob.
+type withPartner struct{ *apitest.Node }
+
+func (n withPartner) Rooms(ctx context.Context) ([]chat.Room, error) {
+	rooms, err := n.Node.Rooms(ctx)
+	return append(rooms, chat.Room{ID: "d", Name: "Bob", Kind: chat.Direct, With: chat.Person{Name: "Bob", ID: "known"}}), err
+}
+
+func TestDirectRefusesANameThatMeansSomebodyElseInThisRoom(t *testing.T) {
+	n := apitest.New()
+	n.Answers.Members = []chat.Member{{People: []chat.Person{{Name: "Bob", ID: "other"}}}}
+	p := sit(t, apitest.Serve(t, withPartner{n}), 200, 40)
+	p.press("/direct Bob" + enter)
+	p.until("For your conversation: /direct known. For the person in this room: /direct other")
+	if calls := strings.Join(n.Calls(), ", "); strings.Contains(calls, "writes to") {
+		t.Errorf("the node was asked: %s", calls)
 	}
 }

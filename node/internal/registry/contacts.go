@@ -71,7 +71,9 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 	for _, r := range g.Readable(ctx) {
 		key, name, err := r.View().PersonCalled(person)
 		// The partner of a direct conversation matches even if they have not written yet.
-		if v := r.View(); v.Pair.Kind == chat.Direct && v.Room.With.ID == person {
+		v := r.View()
+		isPartner := v.Room.With.ID == person || v.Room.With.Called() == person && !v.Over()
+		if v.Pair.Kind == chat.Direct && isPartner {
 			key, name = v.Pair.Other, v.Room.With.Name
 			err = nil
 		}

@@ -60,8 +60,12 @@ func TestRemovedDeviceOffersToStartAfresh(t *testing.T) {
 
 func TestOnlyAComputerThatIsShutOutOffersToStartAfresh(t *testing.T) {
 	for reason, isOffered := range map[chat.WaitReason]bool{chat.WaitDeclined: true, chat.WaitNobody: false} {
-		_, s := open(t)
-		s.dialogs.Shown.View.Rooms = []chat.Room{{Waiting: chat.Waiting{Reason: reason}}}
+		n, s := open(t)
+		n.Mu.Lock()
+		n.ChangeRoom("a", func(r *chat.Room) { r.Waiting = chat.Waiting{Reason: reason} })
+		n.Mu.Unlock()
+		n.Signal()
+		s.Until("the room waits", func() bool { return s.Room("a").Waiting.Reason == reason })
 		s.dialogs.StartAfresh = func() {}
 		s.dialogs.IsRemote = func() bool { return false }
 		s.dialogs.ShowDevices()
