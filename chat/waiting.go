@@ -14,7 +14,7 @@ type Waiting struct {
 	Index    uint64 // WaitDiffers: the first position at which the orders differ
 	// Removed, with WaitReturn, means that Members have left or were removed, but still have their votes. With
 	// WaitConsent, it means that the two people no longer share a room, so the other person does not take the request.
-	// With WaitBlocked, it means that the conversation is over too.
+	// With WaitBlocked, it means that the blocked person has also left or refused the conversation.
 	Removed bool
 	// Former, with WaitReturn, lists former members whose votes are missing. Members may have taken over these votes. If
 	// they have not, their return makes nothing final.

@@ -90,10 +90,12 @@ func IsUndeliveredRequest(r *chat.Room) bool {
 func DeliveryText(lang locale.Language, r *chat.Room) string {
 	text := phrase.WaitNobody
 	hasClock := isUndelivered(r.Last) && r.Last.Kind.Said()
+	endsWithFile := r.Last != nil && r.Last.File != nil
+	isRequestToOnlinePerson := r.Waiting.Reason == chat.WaitConsent && r.Online > 1
 	switch {
 	case !awaitsDelivery(r):
 		return ""
-	case r.Waiting.Reason == chat.WaitConsent && r.Online > 1 && r.Last != nil && r.Last.File != nil:
+	case isRequestToOnlinePerson && endsWithFile:
 		text = phrase.WaitAcceptFile
 	case isRequestToStranger(r):
 		text = phrase.WaitStranger

@@ -71,7 +71,8 @@ func (t *roomCards) replayWithoutUnlinked(ctx context.Context, b *board) (*board
 	return genuine, impersonated, nil
 }
 
-// restoreBallots casts again each ballot of a person that differs from the one on the card genuine.
+// restoreBallots votes with a person's key until that person's ballots in b equal those in genuine, which is the
+// same card without the votes of unlinked devices.
 func (b *board) restoreBallots(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, genuine *board) error {
 	person := people.PersonKey(key)
 	current, wanted := b.votesOf(person), genuine.votesOf(person)

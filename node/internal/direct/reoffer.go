@@ -30,9 +30,9 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 		return nil
 	}
 	for d, p := range ds.host.Connections.Where(func(p host.Peer) bool { return p.Rooms != nil }) {
-		// A member may also lack the room because it was admitted in advance.
+		// The peer is a member without the room: it was restored from an older backup, or admitted while it was off.
 		hasLostRoom := !p.Rooms[r.ID] && slices.Contains(v.MembersOf(v.Pair.Other), d)
-		// A device that has the room all the same may have been admitted by a device that was removed.
+		// The peer is no member here: it has missed the request, or the device that admitted it was removed.
 		isOutside := !v.Member[d] && v.Authors.Joined(v.Pair.Other) && ds.Expects(r, d)
 		switch {
 		case hasLostRoom:
@@ -44,7 +44,7 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	return due
 }
 
-// introductionTime is how long after connecting the introductions have made a peer share a room, if they can.
+// introductionTime is how long a new connection gets for the introductions, after which a peer shares a room or never will.
 const introductionTime = 5 * time.Second
 
 // takeAgain handles the offer of a room that this device has already, and reports whether the offer needs no repeating. If the

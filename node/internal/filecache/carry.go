@@ -195,7 +195,8 @@ func (c *Cache) mayCarry(f attachment) bool {
 	isNeeded := others > 0 || v.HasLeft(author) || len(v.Leavers) > 0
 	// A block must not keep a file from the other members of a group.
 	isForGroup := others > 0 && !v.Private() && !v.Leaving
-	return isNeeded && carriesIn(v) && (isForGroup || c.acceptsFrom(v, author))
+	isAllowed := isForGroup || c.acceptsFrom(v, author)
+	return isNeeded && isAllowed && carriesIn(v)
 }
 
 // findHolder asks the connected peers for a complete copy of f. It skips the peers in silent, and adds those that do

@@ -81,8 +81,8 @@ func (ds *Deliveries) Owes(r *replica.Room) bool {
 	})
 }
 
-// HasFileOfLeaver reports whether this device has a recent file whose sender has left the room, and may have given it the last copy.
-// It reports true after an error.
+// HasFileOfLeaver reports whether this device has a recent file whose sender has left the room. The sender may
+// have erased its own copy, so this one may be the last. It reports true after an error.
 func (ds *Deliveries) HasFileOfLeaver(ctx context.Context, r *replica.Room) bool {
 	for row, err := range ds.host.Store.FilesSince(ctx, r.ID, ds.host.Now().Add(-DeliveryPeriod)) {
 		if err != nil {

@@ -403,7 +403,8 @@ func (r *Room) UnskipSender(ctx context.Context, sender ordering.PersonKey) erro
 	return r.unskip(ctx, sender, func(*storage.Row) bool { return true })
 }
 
-// UnskipMessage is like UnskipSender for one message whose deletion has turned out to be void.
+// UnskipMessage counts one unseen message as unread again, after its deletion has turned out to be void.
+// The exceptions of UnskipSender apply.
 func (r *Room) UnskipMessage(ctx context.Context, message *storage.Row) error {
 	if _, isOwn := r.People.KeyOf(message.ClientKey); isOwn || r.People.Blocks.Has(message.ClientKey) {
 		return nil

@@ -27,7 +27,8 @@ func (v *View) IsAfterUnlinking(line *storage.Row) bool {
 	return isUnlinked && line.WallMS > unlinkedAtMS
 }
 
-// MayBeByFinder reports whether a line was written after its device was unlinked or left behind.
+// MayBeByFinder reports whether a line was written after its device was unlinked or left behind. Such a device
+// may be lost or stolen, so the line may not be by the person whose key has signed it.
 func (v *View) MayBeByFinder(line *storage.Row) bool {
 	return v.IsAfterUnlinking(line) || v.IsAfterLeavingBehind(line)
 }

@@ -96,7 +96,8 @@ func (v *View) OverrulesPin(c *storage.Row) bool {
 // Overrules reports whether the change c of the message of does not count, because its author lacked the right to it.
 func (v *View) Overrules(c, of *storage.Row) bool {
 	isErased := c.Kind != ordering.LineEdited && of.Line.Empty()
-	return v.OverrulesPin(c) || IsVoidDeletion(c, of, v.Overruled) || v.MayBeByFinder(c) && !isErased
+	isByLostDevice := v.MayBeByFinder(c) && !isErased
+	return v.OverrulesPin(c) || IsVoidDeletion(c, of, v.Overruled) || isByLostDevice
 }
 
 // IsVoidDeletion reports whether c is an administrator's deletion among the overruled decisions. A deletion that has
