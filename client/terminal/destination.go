@@ -35,10 +35,7 @@ func (c *commands) changeRoom(in input, from chat.Room) (show func(), err error)
 func (c *commands) destination(in input, from chat.Room) (next chat.Room, err error) {
 	switch {
 	case in.command == "/direct":
-		if err := c.checkNamesake(in.argument, from); err != nil {
-			return next, err
-		}
-		err = withPerson(in, from, func(where string) (err error) {
+		err = c.withPerson(in, from, func(where string) (err error) {
 			next, err = c.node.OpenDirect(c.ctx, where, c.username, in.argument)
 			return err
 		})
@@ -53,38 +50,6 @@ func (c *commands) destination(in input, from chat.Room) (next chat.Room, err er
 			"/rooms lists the rooms.")
 	}
 	return c.roomCalled(in.argument)
-}
-
-// checkNamesake returns an error if name means one person in the current room, and another in the user's direct conversations.
-func (c *commands) checkNamesake(name string, current chat.Room) error {
-	rooms, err := c.node.Rooms(c.ctx)
-	if err != nil {
-		return err
-	}
-	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Kind == chat.Direct && r.With.Called() == name })
-	if i < 0 || current.State != chat.Joined || current.ID == rooms[i].ID {
-		return nil
-	}
-	members, err := c.node.Members(c.ctx, current.ID)
-	if err != nil {
-		return err
-	}
-	partner, namesake := rooms[i].With.ID, ""
-	for _, m := range members {
-		for _, p := range m.People {
-			if p.Name == name && p.ID == partner {
-				return nil // the node tells the two apart, or refuses the name
-			}
-			if p.Name == name {
-				namesake = p.ID
-			}
-		}
-	}
-	if namesake == "" {
-		return nil
-	}
-	return chat.Errorf(chat.CodeAmbiguous, "The %q in this room is not the one with whom you have a conversation.", name).
-		WithHint("For your conversation: /direct %s. For the person in this room: /direct %s", partner, namesake)
 }
 
 // roomCalled finds a room by name or id, falling back to a case-insensitive match.

@@ -11,10 +11,13 @@ import (
 
 // withPerson calls f with the current room's id. If the person is not found there, it calls f with "" to
 // search all rooms.
-func withPerson(in input, room chat.Room, f func(where string) error) error {
+func (c *commands) withPerson(in input, room chat.Room, f func(where string) error) error {
 	if in.argument == "" {
 		return chat.Errorf(chat.CodeInvalid, "%s needs the name of a person.", in.command).
 			WithHint("/who lists the members.")
+	}
+	if err := c.checkNamesake(in, room); err != nil {
+		return err
 	}
 	if room.State == chat.Joined {
 		if err := f(room.ID); chat.CodeOf(err) != chat.CodeNotFound {
@@ -24,12 +27,46 @@ func withPerson(in input, room chat.Room, f func(where string) error) error {
 	return f("")
 }
 
+// checkNamesake returns an error if the name in a command means one person in the current room, and another in the
+// user's direct conversations.
+func (c *commands) checkNamesake(in input, current chat.Room) error {
+	name := in.argument
+	rooms, err := c.node.Rooms(c.ctx)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Kind == chat.Direct && r.With.Called() == name })
+	if i < 0 || current.State != chat.Joined || current.ID == rooms[i].ID {
+		return nil
+	}
+	members, err := c.node.Members(c.ctx, current.ID)
+	if err != nil {
+		return err
+	}
+	partner, namesake := rooms[i].With.ID, ""
+	for _, m := range members {
+		for _, p := range m.People {
+			if p.Name == name && p.ID == partner {
+				return nil // the node tells the two apart, or refuses the name
+			}
+			if p.Name == name {
+				namesake = p.ID
+			}
+		}
+	}
+	if namesake == "" {
+		return nil
+	}
+	return chat.Errorf(chat.CodeAmbiguous, "The %q in this room is not the one with whom you have a conversation.", name).
+		WithHint("For your conversation: %s %s. For the person in this room: %s %s", in.command, partner, in.command, namesake)
+}
+
 func (c *commands) block(in input, room chat.Room) (show func(), err error) {
 	blocked, words := in.command == "/block", " is unblocked"
 	if blocked {
 		words = " is blocked; use /unblock to undo this"
 	}
-	err = withPerson(in, room, func(where string) error {
+	err = c.withPerson(in, room, func(where string) error {
 		return c.node.SetBlocked(c.ctx, where, in.argument, blocked)
 	})
 	return func() { c.print.replyDone(in.command[1:], room, in.argument+words) }, err

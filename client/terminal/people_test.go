@@ -51,13 +51,15 @@ func (n withPartner) Rooms(ctx context.Context) ([]chat.Room, error) {
 	return append(rooms, chat.Room{ID: "d", Name: "Bob", Kind: chat.Direct, With: chat.Person{Name: "Bob", ID: "known"}}), err
 }
 
-func TestDirectRefusesANameThatMeansSomebodyElseInThisRoom(t *testing.T) {
+func TestCommandsRefuseANameThatMeansSomebodyElseInThisRoom(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Members = []chat.Member{{People: []chat.Person{{Name: "Bob", ID: "other"}}}}
 	p := sit(t, apitest.Serve(t, withPartner{n}), 200, 40)
-	p.press("/direct Bob" + enter)
-	p.until("For your conversation: /direct known. For the person in this room: /direct other")
-	if calls := strings.Join(n.Calls(), ", "); strings.Contains(calls, "writes to") {
+	for _, command := range []string{"/direct", "/block", "/unblock"} {
+		p.press(command + " Bob" + enter)
+		p.until("For your conversation: " + command + " known. For the person in this room: " + command + " other")
+	}
+	if calls := strings.Join(n.Calls(), ", "); strings.Contains(calls, "Bob") {
 		t.Errorf("the node was asked: %s", calls)
 	}
 }
