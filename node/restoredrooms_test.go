@@ -291,24 +291,34 @@ func wantRenames(r *rig, want ...string) {
 }
 
 func TestRestoredDeviceRecoversItsDirectRoomWithAPersonWhoWasRemovedFromTheGroup(t *testing.T) {
-	timerTest(t, func(t *testing.T) {
-		nodes := acquainted(t, "Ana", "Bob", "Cid")
-		ana, bob, cid := nodes[0], nodes[1], nodes[2]
-		backup := bob.backup()
-		room, _ := bob.writeTo("Cid", "hello")
-		cid.untilDirect(room, chat.WaitRequest, "hello")
-		cid.succeeds(cid.AnswerRequest(t.Context(), room, true))
-		bob.untilDirect(room, "", "hello")
-		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
-		time.Sleep(time.Minute)
-		switchOff(cid)
-		bob = bob.restoredFrom(backup)
-		time.Sleep(meetingTime)
+	for _, requesterName := range []string{"Bob", "Cid"} {
+		t.Run("begun by "+requesterName, func(t *testing.T) {
+			timerTest(t, func(t *testing.T) {
+				nodes := acquainted(t, "Ana", "Bob", "Cid")
+				ana, bob, cid := nodes[0], nodes[1], nodes[2]
+				requester, recipient, recipientName := bob, cid, "Cid"
+				if requesterName == "Cid" {
+					requester, recipient, recipientName = cid, bob, "Bob"
+				}
+				backup := bob.backup()
+				room, _ := requester.writeTo(recipientName, "hello")
+				recipient.untilDirect(room, chat.WaitRequest, "hello")
+				recipient.succeeds(recipient.AnswerRequest(t.Context(), room, true))
+				requester.untilDirect(room, "", "hello")
+				ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+				time.Sleep(time.Minute)
+				switchOff(cid)
+				bob = bob.restoredFrom(backup)
+				time.Sleep(meetingTime)
 
-		switchOn(cid)
-		cid.host.Net.Meet(bob.Addrs())
-		must(cid.Send(t.Context(), chat.Draft{Room: room, Text: "still there?"}))(t)
-		time.Sleep(meetingTime)
-		bob.untilDirect(room, "", "hello", "still there?")
-	})
+				switchOn(cid)
+				cid.host.Net.Meet(bob.Addrs())
+				must(cid.Send(t.Context(), chat.Draft{Room: room, Text: "still there?"}))(t)
+				time.Sleep(meetingTime)
+				bob.untilDirect(room, "", "hello", "still there?")
+				must(bob.Send(t.Context(), chat.Draft{Room: room, Text: "yes"}))(t)
+				cid.untilDirect(room, "", "hello", "still there?", "yes")
+			})
+		})
+	}
 }

@@ -298,6 +298,8 @@ type DirectRequest struct {
 	Genesis     ordering.Run
 	Established bool // a device of each person has the conversation already
 	Accepted    bool // the person who was asked has accepted the request on some device
+
+	Acceptance ordering.Run // has that person's "joined" line, or no entries
 }
 
 func (f *DirectRequest) fields(c *coder) {
@@ -307,6 +309,13 @@ func (f *DirectRequest) fields(c *coder) {
 	}
 	if c.out != nil || len(c.in.B) > 0 {
 		c.flag(&f.Accepted)
+	}
+	hasAcceptance := len(f.Acceptance.Entries) > 0
+	if c.out != nil || len(c.in.B) > 0 {
+		c.flag(&hasAcceptance)
+	}
+	if hasAcceptance {
+		c.run(&f.Acceptance)
 	}
 }
 

@@ -60,6 +60,7 @@ func everyFrame(t testing.TB) []Frame {
 		&FetchRequest{Room: ordering.RoomID{1}, Wants: []ordering.Want{{Origin: o, After: 3}}, Newest: 50},
 		&FetchRun{Run: run},
 		&DirectRequest{Genesis: run},
+		&DirectRequest{Genesis: run, Accepted: true, Acceptance: run},
 		&DirectReply{Taken: true},
 		&FetchEnd{More: true},
 		&DevicesRequest{Secret: "s", Facts: []Fact{{"name", "Ana", 7}}, Wanted: []ordering.RoomID{{1}}},

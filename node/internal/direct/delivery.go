@@ -147,6 +147,9 @@ func (ds *Conversations) offer(ctx context.Context, r *replica.Room, to ordering
 	}
 	v := r.View()
 	req := wire.DirectRequest{Genesis: genesis, Established: ds.delivered(v), Accepted: v.Authors.Joined(v.Pair.Other)}
+	if req.Acceptance, err = ds.acceptanceIn(ctx, r); err != nil {
+		return false, err
+	}
 	reply, err := ds.host.Net.Direct(ctx, to, req)
 	if err == nil && reply.Left {
 		return false, r.NoteSaidLeft(ctx, to)
@@ -224,6 +227,9 @@ func (ds *Conversations) consider(
 	isKnown := maker == self || ds.people.Linked.Has(maker) || ds.rooms.Room(l.Room) != nil
 	if _, own := ds.people.KeyOf(g.Pair.From); own && isKnown {
 		return ds.takeBack(ctx, d, run, g, l)
+	}
+	if homes[d] == "" && provesAcceptance(req.Acceptance, l.Room, g.Pair.To) {
+		homes[d] = ds.rooms.NameOnDevice(d, g.Pair.From)
 	}
 	// The creating device may have been removed since.
 	wasHome := func(r *replica.Room) bool { return r.View().Authors.IsOwnDevice(maker, g.Pair.From) }

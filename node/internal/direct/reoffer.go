@@ -97,9 +97,9 @@ func (ds *Conversations) takeBack(
 	g ordering.Genesis,
 	l invite.Link,
 ) bool {
-	// A removal from a group does not end a conversation that this device has asked for.
+	// A removal from a group does not end a conversation that the local person has asked for.
 	l.Name = ds.rooms.LastDevicesOf(g.Pair.To)[from]
-	if l.Name == "" && genesis.Origin().Device == ds.host.Device {
+	if maker := genesis.Origin().Device; l.Name == "" && (maker == ds.host.Device || ds.people.Linked.Has(maker)) {
 		l.Name = ds.rooms.NameOnDevice(from, g.Pair.To)
 	}
 	if l.Name == "" {

@@ -3,6 +3,7 @@ package replica
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
 	"time"
 
@@ -179,6 +180,11 @@ func (r *Room) GenesisRun(ctx context.Context) (ordering.Run, error) {
 		run, _ := r.genesis()
 		return run
 	})
+}
+
+// Origins returns the origin of each chain in the room's graph.
+func (r *Room) Origins(ctx context.Context) ([]ordering.Origin, error) {
+	return ask(ctx, r.calls, func() []ordering.Origin { return slices.Collect(maps.Keys(r.core.Graph().Have())) })
 }
 
 // Keyring returns the room's keys.
