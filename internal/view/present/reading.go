@@ -215,7 +215,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 	s.read.readPartlyElsewhere(f.Messages, room.FirstUnread)
 	s.read.followMarks(f.Messages, &room)
 	if !atEnd {
-		read = read[:s.lowest()+1]
+		read = read[:s.endOfVisible()]
 	}
 	rereading := !atEnd && room.Unread == 0
 	if !looks || len(read) == 0 || rereading {
@@ -240,7 +240,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 	if room.FirstUnread != knownUnread && s.isInsertedUnseen(ctx, room.FirstUnread) {
 		return false // the change that reports this message is on its way
 	}
-	if err := s.sendMark(ctx, now.position, knownUnread); err != nil {
+	if err := s.sendMarks(ctx, read, atEnd, knownUnread); err != nil {
 		if ctx.Err() == nil && chat.CodeOf(err) != chat.CodeBusy {
 			slog.Warn("room not marked as read", "room", f.room, "err", err)
 		}
@@ -302,41 +302,6 @@ func (s *Session) mayRise(id string) bool {
 	isOld := s.Now().Sub(m.Time) >= crossingTime
 	areTentative := m.State == chat.Tentative && above.State == chat.Tentative
 	return isOld && areTentative && rowview.Own(above) && above.Arrival <= s.read.reported.arrival
-}
-
-// seenMarker is the part of [chat.CarefulReading] that the readers of web pages implement too.
-type seenMarker interface {
-	MarkSeen(ctx context.Context, room string, ids []string) error
-}
-
-// markVisible marks only the visible messages as read, because a read position would also cover unseen ones above them.
-// It reports whether it has called the node.
-func (s *Session) markVisible(ctx context.Context) bool {
-	node, ok := s.node.(seenMarker)
-	if !ok {
-		return false
-	}
-	visible := slices.DeleteFunc(slices.Clone(s.viewed()), func(id string) bool {
-		i := s.feed.index(id)
-		return i < 0 || !countsAsUnread(&s.feed.Messages[i])
-	})
-	if len(visible) == 0 || slices.Equal(visible, s.read.seen) {
-		return false
-	}
-	s.read.seen = visible
-	if err := node.MarkSeen(ctx, s.feed.room, visible); err != nil && ctx.Err() == nil {
-		slog.Warn("messages not marked as read", "room", s.feed.room, "err", err)
-	}
-	return true
-}
-
-// sendMark marks the open room as read up to position. If the node ignores the mark because its first unread message is not
-// knownUnread, the session learns of that message with the next change, and decides again.
-func (s *Session) sendMark(ctx context.Context, position, knownUnread string) error {
-	if node, ok := s.node.(chat.CarefulReading); ok {
-		return node.MarkKnownRead(ctx, s.feed.room, position, knownUnread)
-	}
-	return s.node.MarkRead(ctx, s.feed.room, position)
 }
 
 // isAllRead reports whether the node has no unread message in a room whose newest message is the last one of f.

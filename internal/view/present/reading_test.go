@@ -303,11 +303,17 @@ func TestVisibleMessageThatBecomesUnreadIsMarkedAsRead(t *testing.T) {
 	}
 }
 
-// seeingNode records the calls of MarkSeen.
+// seeingNode records the calls of MarkSeen and MarkKnownRead.
 type seeingNode struct {
 	Node
 	chat.CarefulReading
-	seen []string
+	seen     []string
+	position string
+}
+
+func (n *seeingNode) MarkKnownRead(_ context.Context, _, position, _ string) error {
+	n.position = position
+	return nil
 }
 
 func (n *seeingNode) MarkSeen(_ context.Context, _ string, ids []string) error {
@@ -405,5 +411,48 @@ func TestMessagesThatARefetchBringsAreReadOnlyIfTheFirstWasVisible(t *testing.T)
 		if isMarked := s.read.reported.arrival >= first.Arrival; isMarked != want {
 			t.Errorf("with %d messages on the screen, all are marked as read: %t", fitting, isMarked)
 		}
+	}
+}
+
+// scrollIntoBacklog appends ten unread messages in the given state, and shows the first of them.
+func scrollIntoBacklog(t *testing.T, state chat.State) (*Session, []chat.Message) {
+	n, s := watchEnd(t)
+	end := len(n.Messages["a"])
+	for i := range 10 {
+		m := fakenode.Message(end+i, "Dan")
+		m.State = state
+		n.Messages["a"] = append(n.Messages["a"], m)
+	}
+	backlog := n.Messages["a"][end:]
+	n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread, r.Last = 10, backlog[0].ID, &backlog[9] })
+	s.Follow("")
+	s.Load(t.Context())
+	if err := s.serve(t.Context(), request{kind: reqUnread}); err != nil {
+		t.Fatal(err)
+	}
+	return s, backlog
+}
+
+func TestVisibleMessageThatMovesDownDoesNotMarkThoseThatItPasses(t *testing.T) {
+	s, backlog := scrollIntoBacklog(t, chat.Final)
+	s.SetInView("a", []string{backlog[0].ID, backlog[1].ID, backlog[9].ID}) // as they were shown before they became final
+	s.publish(t.Context())
+	if got := s.read.reported.position; got != backlog[1].Position {
+		t.Errorf("the room is read up to %q, want %q", got, backlog[1].Position)
+	}
+}
+
+// The node may have made other messages final above a tentative one by the time that it gets a position.
+func TestTentativeMessagesAboveTheEndAreMarkedByTheirIDs(t *testing.T) {
+	s, backlog := scrollIntoBacklog(t, chat.Tentative)
+	seeing := &seeingNode{Node: s.node}
+	s.node = seeing
+	s.SetInView("a", []string{backlog[0].ID, backlog[1].ID})
+	s.publish(t.Context())
+	if want := []string{backlog[0].ID, backlog[1].ID}; !slices.Equal(seeing.seen, want) {
+		t.Errorf("these messages are marked: %q, want %q", seeing.seen, want)
+	}
+	if seeing.position >= backlog[0].Position {
+		t.Errorf("the position %q of a tentative message is marked", seeing.position)
 	}
 }
