@@ -223,17 +223,19 @@ func (ds *Conversations) consider(
 		}
 		d = maker
 	}
-	// This device may have the room without being linked to its creator, which it has removed or not met yet.
-	isKnown := maker == self || ds.people.Linked.Has(maker) || ds.rooms.Room(l.Room) != nil
+	// The creating device may have been removed since.
+	wasHome := slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
+		return r.View().Authors.IsOwnDevice(maker, g.Pair.From)
+	})
+	// This device may have the room without having met its creator.
+	isKnown := maker == self || ds.people.Linked.Has(maker) || wasHome || ds.rooms.Room(l.Room) != nil
 	if _, own := ds.people.KeyOf(g.Pair.From); own && isKnown {
 		return ds.takeBack(ctx, d, run, g, l)
 	}
 	if homes[d] == "" && provesAcceptance(req.Acceptance, l.Room, g.Pair.To) {
 		homes[d] = ds.rooms.NameOnDevice(d, g.Pair.From)
 	}
-	// The creating device may have been removed since.
-	wasHome := func(r *replica.Room) bool { return r.View().Authors.IsOwnDevice(maker, g.Pair.From) }
-	fromRequester := homes[d] != "" && slices.ContainsFunc(ds.rooms.All(), wasHome)
+	fromRequester := homes[d] != "" && wasHome
 	forThisDevice := homes[self] == "" && ds.rooms.LastDevicesOf(g.Pair.To)[self] != ""
 	isAuthentic := fromRequester && forThisDevice || ds.sharedDeletedGroup(ctx, g.Pair, d, maker)
 	if !isAuthentic || ds.people.Blocks.Has(g.Pair.From) {
