@@ -148,6 +148,18 @@ func (s search) linkBarrier(issuerSearches bool, peers ...invite.Peer) chat.Barr
 	return s.ownBarrier()
 }
 
+// joinBarrier is like linkBarrier, for a room that waits to be joined by l. It never blames the invite of a linked device,
+// because the user has not seen that invite.
+func (s search) joinBarrier(l invite.Link, waiting chat.Waiting) chat.Barrier {
+	b := s.linkBarrier(l.Internet, l.Peers...)
+	isByLinkedDevice := waiting.Reason == chat.WaitInviters && len(waiting.Members) > 0
+	blamesInvite := b == chat.BarrierLocalLink || b == chat.BarrierInviterOff
+	if isByLinkedDevice && blamesInvite {
+		return ""
+	}
+	return b
+}
+
 // warnings lists the guests and members that are online but out of reach, in one warning for each kind, barrier and set of
 // rooms. It omits members whose messages arrive through a mailbox or one of the connected peers.
 func (s search) warnings(views []*roomview.View, peers []p2p.Peer) (all []chat.Warning) {
@@ -217,7 +229,7 @@ func (rp *Reporter) reachWarnings(ctx context.Context, views []*roomview.View, k
 			continue
 		}
 		l, _ := invite.Parse(v.Meta.Invite, time.Time{}) // an invalid invite has no peers
-		b := s.linkBarrier(l.Internet, l.Peers...)
+		b := s.joinBarrier(l, v.Room.Waiting)
 		stillSearching := b == chat.BarrierNotFound && !rp.cutOffs.isOverdue(v.Room.ID)
 		if b != "" && !stillSearching {
 			all = append(all, chat.Warning{Kind: chat.WarnOutOfReach, Room: v.Room.Name, RoomID: v.Room.ID, Barrier: b})

@@ -63,6 +63,18 @@ func TestLinkBarrierExplainsWhyInviterIsUnreachable(t *testing.T) {
 	}
 }
 
+func TestInviteOfALinkedDeviceIsNotBlamed(t *testing.T) {
+	link := invite.Link{Peers: []invite.Peer{{Addrs: []string{homeAddr}}}}
+	s, waiting := search{state: chat.InternetOff}, chat.Waiting{Reason: chat.WaitInviters}
+	if got := s.joinBarrier(link, waiting); got != chat.BarrierLocalLink {
+		t.Errorf("a guest is told %q", got)
+	}
+	waiting.Members = []string{"laptop"}
+	if got := s.joinBarrier(link, waiting); got != "" {
+		t.Errorf("a linked device is told %q", got)
+	}
+}
+
 func TestUnreachablePeerWarningIsSuppressedIfAnotherMemberReachesIt(t *testing.T) {
 	member, bridge := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	guest, inviter := ordering.DeviceKey{3}, ordering.DeviceKey{4}
