@@ -56,3 +56,33 @@ func TestConversationThatBeganOnARemovedDeviceReachesTheOtherDevice(t *testing.T
 		})
 	}
 }
+
+// Ana and Bob have begun one conversation on their desktops, and another on their laptops.
+func TestBothConversationsOfTwoPeopleReachTheRemainingDevice(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(bob, desk, laptop)
+		bobsLaptop := bob.linkNew("notebook")
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop, bob, bobsLaptop)
+		begin := func(ana, bob *rig, text string) string {
+			switchOn(ana, bob)
+			time.Sleep(meetingTime)
+			room, _ := ana.writeTo("Bob", text)
+			bob.untilDirect(room, chat.WaitRequest, text)
+			bob.succeeds(bob.AnswerRequest(t.Context(), room, true))
+			time.Sleep(meetingTime)
+			switchOff(ana, bob)
+			return room
+		}
+		first := begin(desk, bob, "from the desktop")
+		begin(laptop, bobsLaptop, "from the laptop")
+		laptop.workAlone(func() { laptop.succeeds(laptop.RemoveDevice(t.Context(), desk.NodeID())) })
+		meetBriefly(bob, bobsLaptop)
+		bob.workAlone(func() { must(bob.Send(t.Context(), chat.Draft{Room: first, Text: "an answer"}))(t) })
+
+		switchOn(laptop, bob)
+		laptop.untilSaid(first, "", "from the desktop", "an answer")
+	})
+}

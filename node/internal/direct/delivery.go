@@ -350,5 +350,9 @@ func (ds *Conversations) Expects(r *replica.Room, d ordering.DeviceKey) bool {
 	if !takesPart || v.Pair.Blocked || isGone {
 		return false
 	}
-	return ds.Between(v.Pair.Own, v.Pair.Other) == r && ds.rooms.LastDevicesOf(v.Pair.Other)[d] != ""
+	// Two people can have two accepted rooms, which began on devices that did not know of each other's.
+	isAccepted := v.Authors.Joined(v.Pair.Own) && v.Authors.Joined(v.Pair.Other)
+	isOpen := v.Inside() && !v.Leaving && !v.Over()
+	isInUse := isAccepted && isOpen || ds.Between(v.Pair.Own, v.Pair.Other) == r
+	return isInUse && ds.rooms.LastDevicesOf(v.Pair.Other)[d] != ""
 }
