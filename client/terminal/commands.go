@@ -40,7 +40,7 @@ var builtinHelp = []helpLine{
 	{"/pin MESSAGE", "pin a message for everybody"},
 	{"/unpin MESSAGE", "unpin a message"},
 	{"/pins", "list the pinned messages"},
-	{"/react MESSAGE [EMOJI]", "add or remove an emoji reaction"},
+	{"/react MESSAGE [EMOJI]", "add an emoji reaction; at a terminal, repeat it to remove it"},
 	{"/file PATH", "send a file from this computer"},
 	{"/original PATH", "send a file without removing location and camera data"},
 	{"/voice PATH", "send a WAV or Ogg Opus file as a voice message"},

@@ -148,7 +148,7 @@ const (
 	SwitchAbout         = "No message is lost. The order of the newest messages may still change. The new setting takes effect once most members are online."
 	RecoverNeeds        = "You can write and read as usual. The order of new messages becomes final with {{.Names}} online."
 	RecoverAbout        = "Do this only if the computers of {{.Names}} are permanently lost, not just offline. Messages are then confirmed without those computers. If they return after all, no message is lost, but the order of some messages may change on them. Poll results may change too."
-	RemovedVoters       = "New messages get no final position: the order depends on a computer that is no longer in the conversation ({{.Names}}), unless a member who is away has taken its place."
+	RemovedVoters       = "New messages get no final position: the order depends on a computer that is no longer in the conversation ({{.Names}}), unless a computer that is off has taken its place."
 	PassedVotes         = "The order needs the vote of a computer that is no longer in the conversation: {{.Former}}. That vote may have passed to another member, which will be known after the return of {{.Names}}."
 	RemovedVotersRepair = "If it does not return, whoever began the conversation can choose “Repair the order”. Without that person, any member can choose “Continue without a lost computer”."
 	RecoverRemovedAbout = "Messages then become final without {{.Names}}. Do this while as many members as possible are online. What was written on that computer is kept if a member already has it. The order of some messages may change for the others, and poll results too."

@@ -73,7 +73,7 @@ func waitingForReturn(room string, w chat.Waiting) string {
 	}
 	if w.Removed {
 		return RemovedVoters(w.Members) +
-			fmt.Sprintf(" If nobody has, the room's creator can repair that: tertulia rooms recover %.12s", room) +
+			fmt.Sprintf(" If none has, the room's creator can repair that: tertulia rooms recover %.12s", room) +
 			WithoutCreator(room)
 	}
 	if len(w.Former) > 0 {
@@ -101,7 +101,7 @@ func PassedVotes(former, absent []string) string {
 // hands its vote over whenever it meets a member, so this node may not know of that yet.
 func RemovedVoters(members []string) string {
 	return "Nothing becomes final, because the order still needs the vote of a computer that is no longer in the room: " + List(members) +
-		", unless a member who is away has taken it over."
+		", unless a computer that is off has taken it over."
 }
 
 // waitingForAnswer names the members who must answer before messages become final.

@@ -42,7 +42,7 @@ func TestWaitingBannerAppearsOnlyForProblemsAffectingReader(t *testing.T) {
 		{"an answer is missing", waits(chat.WaitAnswer, "Bob"), ""},
 		{"somebody is away", waits(chat.WaitReturn, "Carol", "Émile"), ""},
 		{"a former member has the vote", formerVoter,
-			"New messages get no final position: the order depends on a computer that is no longer in the conversation (Tom), unless a member who is away has taken its place. " + phrase.RemovedVotersRepair},
+			"New messages get no final position: the order depends on a computer that is no longer in the conversation (Tom), unless a computer that is off has taken its place. " + phrase.RemovedVotersRepair},
 		{"two write as one", forked, `Somebody may be pretending to be B\u202eob. Check with them in person.`},
 	} {
 		if got := WaitingText(locale.English, &c.room); got != c.want {
