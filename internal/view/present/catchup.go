@@ -23,11 +23,22 @@ type catchUp struct {
 	lastBatchAt time.Time
 }
 
-// trackBacklog is called before the changes of the open room are loaded. If they belong to a backlog, it returns the ID of
-// the backlog's first message. The list must stop there, or the messages that scroll past would count as read.
-func (s *Session) trackBacklog(ctx context.Context) (first string) {
+// hasLoadedOldMessages reports whether the feed has old messages of other people that arrived after those in held.
+func (s *Session) hasLoadedOldMessages(held []chat.Message) bool {
+	newestHeld := newestArrival(held)
+	for i := range s.feed.Messages {
+		if m := &s.feed.Messages[i]; m.Arrival > newestHeld && countsAsUnread(m) && s.Now().Sub(m.Time) > backlogAge {
+			return true
+		}
+	}
+	return false
+}
+
+// trackBacklog is called when the changes of the open room are loaded; held has the messages from before. If the changes belong to
+// a backlog, it returns the ID of the backlog's first message. The list must stop there, or the messages that scroll past would count as read.
+func (s *Session) trackBacklog(ctx context.Context, held []chat.Message) (first string) {
 	room := s.room(s.feed.room)
-	hasNewBatch := room.FirstUnread != "" && s.feed.index(room.FirstUnread) < 0
+	hasNewBatch := room.FirstUnread != "" && IndexOf(held, room.FirstUnread) < 0
 	if !hasNewBatch || !s.follows() || s.read.skipped {
 		return ""
 	}

@@ -456,3 +456,34 @@ func TestTentativeMessagesAboveTheEndAreMarkedByTheirIDs(t *testing.T) {
 		t.Errorf("the position %q of a tentative message is marked", seeing.position)
 	}
 }
+
+// racingNode runs beforePage once, just before it returns a page.
+type racingNode struct {
+	Node
+	beforePage func()
+}
+
+func (n *racingNode) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
+	if f := n.beforePage; f != nil {
+		n.beforePage = nil
+		f()
+	}
+	return n.Node.Page(ctx, q)
+}
+
+func TestListStopsAtABacklogThatArrivesAfterTheRoomWasLoaded(t *testing.T) {
+	n, s := watchEnd(t)
+	end := len(n.Messages["a"])
+	s.feed.Node = &racingNode{Node: s.node, beforePage: func() {
+		for i := range 17 {
+			m := fakenode.Message(end+i, "Dan")
+			m.Time = s.Now().Add(-time.Hour)
+			n.Messages["a"] = append(n.Messages["a"], m)
+		}
+		n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread = 17, n.Messages["a"][end].ID })
+	}}
+	s.Load(t.Context())
+	if first := n.Messages["a"][end].ID; s.scrollTarget != (ScrollTarget{Kind: ScrollToUnread, Key: first}) {
+		t.Errorf("the list goes to %+v; the backlog begins with %s", s.scrollTarget, first)
+	}
+}

@@ -422,10 +422,14 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 
 // reloadFeed loads the changes of the open room from the given position on. moved is set after a failover.
 func (s *Session) reloadFeed(ctx context.Context, from string, moved bool) error {
-	if first := s.trackBacklog(ctx); first != "" && !moved {
+	held := s.feed.Messages
+	err := s.feed.Reload(ctx, from, s.follows(), s.viewed())
+	if err == nil && s.follows() && s.hasLoadedOldMessages(held) { // they may have arrived after the room was loaded
+		err = s.reloadRooms(ctx, slices.Values([]string{s.feed.room}))
+	}
+	if first := s.trackBacklog(ctx, held); first != "" && !moved {
 		return s.enterWithUnread(ctx, s.feed.room, Place{}, first)
 	}
-	err := s.feed.Reload(ctx, from, s.follows(), s.viewed())
 	s.goToEnd()
 	return err
 }
