@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/testing/memnet"
 	"tertulia/node/internal/direct"
+	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
@@ -311,6 +312,22 @@ func TestNameOfAPartnerWhoHasLeftTheGroupDoesNotLeadToANamesake(t *testing.T) {
 		time.Sleep(time.Minute)
 		if opened, err := ana.OpenDirect(t.Context(), "", "", "Bob"); chat.CodeOf(err) != chat.CodeAmbiguous {
 			t.Errorf("the name leads to %+v, with the error %v", opened.With, err)
+		}
+	})
+}
+
+func TestRequestToANamesakeHasATagBeforeItIsAnswered(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, cid := nodes[0], nodes[2]
+		first, _ := ana.writeTo("Bob", "hello")
+		cid.succeeds(cid.SetUsername(t.Context(), "Bob"))
+		time.Sleep(time.Minute)
+		namesake, _ := cid.people.Profile()
+		second, _ := ana.writeTo(people.PersonOf(namesake.Person, "Bob").ID, "hello")
+		if a, b := ana.state(first), ana.state(second); a.Name != "Bob" || b.With.Tag == "" || b.Name != b.With.Called() {
+			t.Errorf("the conversations are called %q and %q", a.Name, b.Name)
 		}
 	})
 }

@@ -341,3 +341,11 @@ func (g *Registry) NameOfPartner(direct *roomview.View) string {
 	}
 	return name
 }
+
+// IsTaggedInAGroup reports whether a group shows p with a tag, because somebody else has the name there.
+func (g *Registry) IsTaggedInAGroup(p ordering.PersonKey, name string) bool {
+	return slices.ContainsFunc(g.All(), func(r *replica.Room) bool {
+		group := r.View()
+		return !group.Private() && group.NameOwners.TagOf(p, name) != "" && group.Authors.Joined(p)
+	})
+}

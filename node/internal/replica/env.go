@@ -42,6 +42,8 @@ type siblings interface {
 	RefreshDirects()
 	// NameOfPartner returns the latest known name of the other person of a direct conversation, or "".
 	NameOfPartner(*roomview.View) string
+	// IsTaggedInAGroup reports whether a group shows a person with a tag, because somebody else has the name there.
+	IsTaggedInAGroup(p ordering.PersonKey, name string) bool
 	// SetDisk records the disk's write error, or nil if the disk is writable again.
 	SetDisk(error)
 	// KeepAlone adds settings to put that pin the current instance id for each room that must not switch to a

@@ -471,6 +471,8 @@ func (vs *views) fillSummary(v *roomview.View) {
 	v.ShowMailboxes(vs.fullAt)
 	if v.Private() {
 		v.Pair.OtherName = vs.Siblings.NameOfPartner(v)
+		isUnanswered := v.Pair.Kind == chat.Direct && !v.Authors.Joined(v.Pair.Other)
+		v.Pair.IsNamesake = isUnanswered && vs.Siblings.IsTaggedInAGroup(v.Pair.Other, v.Pair.OtherName)
 		v.ShowPair(v.IsBeingRequested() && vs.isOnline(v.Pair.Other))
 	}
 	if v.Room.State == chat.Joining {

@@ -19,6 +19,7 @@ type Pairing struct {
 	Kind       chat.RoomKind
 	Own, Other ordering.PersonKey
 	OtherName  string                                      // the latest name of Other that any room knows, or ""
+	IsNamesake bool                                        // Other has not written here yet, and has a tag in a group
 	Hosts      map[ordering.DeviceKey][]ordering.DeviceKey // for each device, those that have invited or admitted it
 	Began      bool                                        // the local person created the room
 	Agreed     bool                                        // the local person has accepted, or need not be asked
@@ -160,6 +161,9 @@ func (v *View) ShowPair(onlineElsewhere bool) {
 	if c.Kind == chat.Direct {
 		c.Name = cmp.Or(v.Pair.OtherName, c.Name)
 		c.With = v.PersonOf(v.Pair.Other, c.Name)
+		if v.Pair.IsNamesake {
+			c.With.Tag = DigitsOf(v.Pair.Other)
+		}
 		c.With.Blocked = v.Pair.Blocked
 		c.Name = c.With.Called()
 		v.Meta.Name = c.Name
