@@ -43,7 +43,7 @@ func TestDraftsFollowThePersonAndNoTextIsLost(t *testing.T) {
 		home := &desk{rig: acquainted(t, "Ana", "Bob")[1]}
 		room := home.state(lobby).ID
 		home.write(room, "from before the link")
-		laptop := &desk{rig: home.linkNew("laptop")}
+		laptop := &desk{rig: home.linkNew(home.NodeID())} // two computers can have the same host name
 		home.look()
 		laptop.wantDraft(room, "from before the link")
 		laptop.write(room, "")

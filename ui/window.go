@@ -288,7 +288,7 @@ func (w *Window) show(s *present.Snapshot) {
 		w.room.Editor.SwapDraft(before.Room, s.Room)
 		w.pages.closeFinder()
 	}
-	w.room.Editor.MoveToSuccessors(s.View.Rooms)
+	w.room.Editor.MoveToSuccessors(before.View.Rooms, s.View.Rooms)
 	w.listRooms()
 	hasJumped := s.Jumps != before.Jumps && !before.Opening // the user may have opened a page while the room was loading
 	if s.Room != before.Room || hasJumped {

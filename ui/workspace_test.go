@@ -3,6 +3,7 @@ package ui
 import (
 	"context"
 	"maps"
+	"slices"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -103,6 +104,21 @@ func TestDraftMovesToTheSuccessorOfItsRoom(t *testing.T) {
 	editor.AddToDraft("earlier", "typed here")
 	s.change(n, func(r *chat.Room) { r.Continues = []string{"earlier"} })
 	s.Until("both texts", func() bool { return editor.Field.Text == "from the laptop\ntyped here" })
+}
+
+func TestDraftSurvivesTheMergeOfTwoDirectConversations(t *testing.T) {
+	n, s := inRooms(t)
+	makeDirect := func(r *chat.Room) { r.Kind, r.With = chat.Direct, chat.Person{ID: "bruno", Name: "Bruno"} }
+	s.change(n, makeDirect)
+	s.Until("a direct conversation", func() bool { return s.win.shown.OpenedRoomRef().Kind == chat.Direct })
+	editor := s.win.room.Editor
+	editor.Field.SetText("typed here")
+	n.Mu.Lock()
+	n.ChangeRoom("b", makeDirect)
+	n.State.Rooms = slices.DeleteFunc(slices.Clone(n.State.Rooms), func(r chat.Room) bool { return r.ID == "a" })
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("the text is in the other room", func() bool { return s.win.shown.Room == "b" && editor.Field.Text == "typed here" })
 }
 
 func TestOfferToContinueIsFollowedFromTheAdviceBar(t *testing.T) {

@@ -44,12 +44,13 @@ func (ds *Devices) SyncWorkspace(ctx context.Context, base, edited chat.Workspac
 	}
 	merged.Drafts = map[string]string{}
 	maps.Copy(merged.Drafts, edited.Drafts)
+	self := ds.host.PeerID() // two devices can have the same node ID
 	err = ds.editDrafts(ctx, func(drafts workspace.Drafts) (changed bool) {
 		for _, r := range ds.rooms.All() {
 			id := r.ID.String()
 			text := edited.Drafts[id]
 			if isShareable([]byte(text)) && isStaying(r.View()) && !ds.isObsolete(id) {
-				changed = drafts.Edit(id, base.Drafts[id], text, ds.host.NodeID, ds.host.Now().UnixMilli()) || changed
+				changed = drafts.Edit(id, base.Drafts[id], text, self, ds.host.Now().UnixMilli()) || changed
 				merged.Drafts[id] = string(drafts[id].Text)
 			}
 		}

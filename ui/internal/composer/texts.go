@@ -1,9 +1,12 @@
 package composer
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/rowview"
 )
 
@@ -55,23 +58,22 @@ func (e *Editor) EndReply(room string) {
 	}
 }
 
-// MoveToSuccessors moves the unsent texts of the rooms that the given ones continue. A successor may already have the beginning of
-// such a text, or all of it, from a linked device.
-func (e *Editor) MoveToSuccessors(rooms []chat.Room) {
-	for i := range rooms {
-		for _, earlier := range rooms[i].Continues {
-			if _, hasDraft := e.Drafts[earlier]; !hasDraft {
-				continue
-			}
-			texts, successor := e.Texts(), rooms[i].ID
-			delete(e.Drafts, earlier)
-			switch moved := texts[earlier]; {
-			case strings.Contains(texts[successor], moved):
-			case strings.HasPrefix(moved, texts[successor]):
-				e.ReplaceText(successor, moved)
-			default:
-				e.AddToDraft(successor, moved)
-			}
+// MoveToSuccessors moves the unsent texts of the rooms that others have replaced; see [roomtext.SuccessorOf]. A successor may
+// already have the beginning of such a text, or all of it, from a linked device.
+func (e *Editor) MoveToSuccessors(before, now []chat.Room) {
+	for _, room := range slices.Sorted(maps.Keys(e.Drafts)) {
+		successor := roomtext.SuccessorOf(room, before, now)
+		if successor == "" {
+			continue
+		}
+		texts := e.Texts()
+		delete(e.Drafts, room)
+		switch moved := texts[room]; {
+		case strings.Contains(texts[successor], moved):
+		case strings.HasPrefix(moved, texts[successor]):
+			e.ReplaceText(successor, moved)
+		default:
+			e.AddToDraft(successor, moved)
 		}
 	}
 }
