@@ -47,3 +47,12 @@ func TestAPhoneStaysItsPersonAndExportsStayWholeWhenARoomIsContinued(t *testing.
 		}
 	}
 }
+
+func TestADraftOnTheOwnersPageMovesToTheRoomThatReplacesItsRoom(t *testing.T) {
+	s := newStudy(t)
+	s.do("fill", named("textbox", "Write a message…"), "not sent yet")
+	s.host.command("rooms", "continue", "lobby", "--yes")
+	s.host.attach("Ana").writes("After the loss")
+	s.sees(row("After the loss"))
+	s.do("holds", `document.querySelector(".composer textarea").value === "not sent yet"`)
+}

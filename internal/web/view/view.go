@@ -168,6 +168,8 @@ type Room struct {
 	Archived  bool   `json:"archived,omitempty"`
 	// The person has marked it as unread.
 	Marked bool `json:"marked,omitempty"`
+	// The same for a room and the room that replaces it, which takes over the draft.
+	Lineage string `json:"lineage,omitempty"`
 }
 
 // Face is the avatar of a person or a room.
@@ -367,6 +369,7 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 			Pinned:    r.Settings.Pinned,
 			Archived:  r.Settings.Archived,
 			Marked:    r.Settings.MarkedUnread,
+			Lineage:   lineageOf(r),
 		}
 		line.Who, line.Preview, _ = rowview.RoomPreview(sc.Lang, r)
 		if r.Last != nil {
@@ -377,6 +380,17 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 		rooms = append(rooms, line)
 	}
 	return rooms
+}
+
+// lineageOf returns the value of [Room.Lineage]. It matches the rooms that [roomtext.SuccessorOf] connects.
+func lineageOf(r *chat.Room) string {
+	switch {
+	case r.Private():
+		return string(r.Kind) + "/" + r.With.ID
+	case len(r.Continues) > 0:
+		return r.Continues[len(r.Continues)-1]
+	}
+	return r.ID
 }
 
 func (sc *Screen) allUnread(s *present.Snapshot) string {

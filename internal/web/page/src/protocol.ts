@@ -904,6 +904,8 @@ export interface Room {
   archived?: boolean;
   /** The person has marked it as unread. */
   marked?: boolean;
+  /** The same for a room and the room that replaces it, which takes over the draft. */
+  lineage?: string;
 }
 
 /** Code is an [action.Code]. The caller of [DialogOf] fills in QR. */

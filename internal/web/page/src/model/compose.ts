@@ -1,5 +1,5 @@
 // The composer's unsent text, which is saved per room.
-import type { Row } from "../protocol";
+import type { Room, Row } from "../protocol";
 import { t } from "../words";
 import { saved, savedInTab } from "./saved";
 import { state, toast, update } from "./state";
@@ -9,6 +9,20 @@ export const savedText = (room?: string) => savedInTab.get<string>(`text/${room}
 /** Saves a draft for this tab, where other tabs cannot overwrite it, and for tabs that are opened later. */
 export function saveText(room: string | undefined, text: string): void {
   for (const shelf of [savedInTab, saved]) shelf.set(`text/${room}`, text || undefined);
+}
+
+/** Moves the drafts of the rooms that are missing from a new list to the rooms that have replaced them. */
+export function moveTextsToSuccessors(rooms: Room[]): void {
+  for (const earlier of state.rooms) {
+    const moved = savedText(earlier.id);
+    if (!moved || !earlier.lineage || rooms.some(({ id }) => id === earlier.id)) continue;
+    const successor = rooms.find(({ lineage }) => lineage === earlier.lineage);
+    if (!successor) continue;
+    const text = [savedText(successor.id), moved].filter(Boolean).join("\n");
+    saveText(successor.id, text);
+    saveText(earlier.id, "");
+    if (successor.id === state.head.room && !state.about?.edit) update({ text });
+  }
 }
 
 /** Erases the drafts of all rooms. */

@@ -5,7 +5,7 @@ import { ask, line, temporary } from "../net/calls";
 import type { Answer, Head, Row, View } from "../protocol";
 import { cardOf } from "./cards";
 import { beginChoice, type Choice, choice, endChoice, hasArrived, hold } from "./choice";
-import { loseOriginal, savedText } from "./compose";
+import { loseOriginal, moveTextsToSuccessors, savedText } from "./compose";
 import { noteView, showCopy, takeCopy } from "./copy";
 import { expireMissed, miss } from "./missed";
 import { flush, settle } from "./outbox";
@@ -115,6 +115,7 @@ function applyChanges(view: View) {
   }
   if (view.docked)
     update({ docked: (view.docked.list ?? []).flatMap((card) => (typeof card === "string" ? (cardOf(card) ?? []) : card)) });
+  if (view.rooms) moveTextsToSuccessors(view.rooms.list ?? []);
   update({ online: true, rooms: view.rooms ? (view.rooms.list ?? []) : state.rooms });
   update({ aim: view.aim ?? state.aim, read: view.read ?? state.read });
   // Scrolling to a message that was written offline would mark as read all that has arrived meanwhile.
