@@ -393,3 +393,31 @@ func TestNewcomerApprovedByAnUnlinkedDeviceIsNotToldThatItWasRemoved(t *testing.
 		carla.wantState(chat.Joined, chat.WaitUnaccepted)
 	})
 }
+
+// Dee knows of Cid's removal, but neither of Bob's promotion nor of Cid's return.
+func TestDeviceAdmittedByAReturnedMemberIsAcceptedByWhoKnowsOnlyTheRemoval(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dee")
+		ana, bob, cid, dee := nodes[0], nodes[1], nodes[2], nodes[3]
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		time.Sleep(meetingTime)
+		switchOff(dee)
+		ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Bob"))
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		must(cid.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t)
+		cid.untilInside(lobby)
+		time.Sleep(meetingTime)
+		laptop := cid.linkNew("laptop")
+		sent := laptop.say("hello")
+		time.Sleep(meetingTime)
+		switchOff(bob, cid, laptop)
+
+		switchOn(laptop, dee)
+		dee.untilShown(sent.ID)
+		if w := laptop.state(lobby).Waiting; w.Reason == chat.WaitUnaccepted || w.Reason == chat.WaitRemoved {
+			t.Errorf("the laptop waits for %+v", w)
+		}
+	})
+}

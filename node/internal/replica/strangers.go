@@ -10,6 +10,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 )
 
 // A member A that was offline may connect to a member B that was admitted in the meantime, while everybody
@@ -90,13 +91,11 @@ func (s *strangers) pushAdmissions(to ...ordering.DeviceKey) {
 }
 
 // introduction returns the chain of Admit entries that led to this device's admission. Only an administrator can readmit
-// a removed device, so for a device that has returned, the entries that made its admitter an administrator come first.
+// a removed device, so the entries that made the admitters of returned devices administrators come first.
 func (s *strangers) introduction() (runs []ordering.Run) {
 	g, self := s.state.core.Graph(), s.state.self.Device
 	chain := g.LastAdmissions(self, maxIntroduction)
-	if len(chain) > 0 && g.EverWent(self) {
-		chain = append(g.Appointments(chain[len(chain)-1], maxIntroduction), chain...)
-	}
+	chain = append(appointmentsBehind(g, chain, self), chain...)
 	// An admission that repeats an older one matters to a member that has a Leave entry which this device lacks (comeback.go).
 	newest := g.NewestAdmission(self)
 	if g.IsMember(self) && newest.Origin.Device != self && !slices.Contains(chain, newest) {
@@ -109,6 +108,19 @@ func (s *strangers) introduction() (runs []ordering.Run) {
 		}
 	}
 	return runs
+}
+
+// appointmentsBehind returns the appointments that the Admit entries of returned devices in a chain rely on. The chain ends
+// with the Admit of last. An appointment follows the one that it relies on.
+func appointmentsBehind(g *dag.Graph, chain []ordering.Ref, last ordering.DeviceKey) (appointments []ordering.Ref) {
+	admitted := last
+	for _, admit := range slices.Backward(chain) {
+		if g.EverWent(admitted) {
+			appointments = append(appointments, g.Appointments(admit, maxIntroduction-len(appointments))...)
+		}
+		admitted = admit.Origin.Device
+	}
+	return appointments
 }
 
 // Reintroduce resends this device's introduction to a mailbox. A mailbox that has just started storing the
