@@ -2,6 +2,7 @@ package node
 
 import (
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
@@ -101,6 +102,37 @@ func TestReceiptsAreSavedWithoutAShutdown(t *testing.T) {
 				return (&ordering.Decoder{B: saved}).Vector()[id.Origin] >= id.Seq
 			})
 		}
+	})
+}
+
+func TestAMessageWaitsAgainWhenItsOnlyHolderLeaves(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		earlier := ana.say("for both").ID
+		time.Sleep(meetingTime)
+		switchOff(cid)
+		id := ana.say("only Bob gets this").ID
+		ana.until("Bob has it", func() bool { return ana.shown(id).Received == 2 })
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		check := func(when string, want int) {
+			if got, old := ana.untilShown(id).Received, ana.shown(earlier).Received; got != want || old != 2 {
+				t.Errorf("%s, %d have the message, and %d the earlier one", when, got, old)
+			}
+			if waits := ana.state(lobby).UndeliveredChange; waits != (want == 1) {
+				t.Errorf("%s, the room waits to deliver: %t", when, waits)
+			}
+		}
+		check("after the departure", 1)
+		switchOff(ana, bob)
+		switchOn(ana)
+		check("after a restart", 1)
+		switchOff(ana)
+		switchOn(ana, cid)
+		time.Sleep(meetingTime)
+		check("after meeting Cid", 2)
 	})
 }
 

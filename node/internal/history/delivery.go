@@ -21,6 +21,9 @@ func (h *History) hasUndeliveredChange(ctx context.Context, r *replica.Room, las
 		return false
 	}
 	delivered := r.DeliveredUpTo()[v.Origin]
+	if v.IsOnlyWithLeavers(ordering.EntryID{Origin: v.Origin, Seq: delivered}) {
+		delivered = 0
+	}
 	lastCoversMessages := false // whoever has last also has this device's earlier messages
 	for seq := v.OwnSeq; seq > delivered && v.OwnSeq-seq < maxChangeScan; seq-- {
 		row, err := h.host.Store.Find(ctx, r.ID, ordering.OriginTag(v.Origin), seq)
@@ -129,7 +132,7 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 	isOutside := !v.Self && len(v.Member) > 0 // this device has gone, so even one member may be another person
 	mayHaveAudience := v.EverHadAudience() || isOutside || v.Room.State == chat.Joining
 	own := writer == v.Origin.Device || mayHaveAudience && linked
-	elsewhere := !own || row.ID.Seq <= v.Delivered[row.ID.Origin]
+	elsewhere := !own || row.ID.Seq <= v.Delivered[row.ID.Origin] && !v.IsOnlyWithLeavers(row.ID)
 	if elsewhere {
 		m.Received = max(m.Received, 2)
 	}

@@ -57,7 +57,7 @@ func highestHeld(h core.Held) uint64 {
 }
 
 // update returns v.Delivered, given the previous view. View.Held covers only current members, but a message
-// stays delivered when the only member that has it goes. What that member receives afterwards, such as its own
+// stays delivered when the only member that has it goes, except as [roomview.View.IsOnlyWithLeavers] says. What that member receives afterwards, such as its own
 // removal, does not count.
 func (d *delivered) update(old, v *roomview.View) ordering.Vector {
 	hasJustGone := func(m dag.Member) bool { return m.Former && old.Member[m.Device] }

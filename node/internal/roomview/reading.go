@@ -93,6 +93,25 @@ func (v *View) SameForPhones(o *View) bool {
 // Holdings has, for each chain of the local person, the highest seq that each device is known to store.
 type Holdings map[ordering.Origin]map[ordering.DeviceKey]uint64
 
+// IsOnlyWithLeavers reports whether an entry of the local person has reached somebody, and all who are known to have it have left
+// the group since. The remaining members can then get the entry only from this person.
+func (v *View) IsOnlyWithLeavers(entry ordering.EntryID) (isWithLeaver bool) {
+	if v.Private() || !v.Inside() || !v.HasAudience() {
+		return false
+	}
+	for d, seq := range v.HeldBy[entry.Origin] {
+		isOwn := v.FirstOf(d) == v.FirstOf(v.Origin.Device) || v.HasSameOwner(d)
+		switch {
+		case seq < entry.Seq || isOwn:
+		case v.HasLeft(d) || v.HasDeparted(d):
+			isWithLeaver = true
+		default:
+			return false
+		}
+	}
+	return isWithLeaver
+}
+
 // PeopleWithout returns the sorted ids of the members of whom no device is known to have an entry. It returns nil for
 // an entry of a chain that is not tracked.
 func (v *View) PeopleWithout(entry ordering.EntryID) (ids []string) {
