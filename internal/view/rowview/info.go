@@ -87,7 +87,11 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, det
 	}
 	gap := func() { facts = append(facts, markup.Fact{}) }
 
-	add(phrase.InfoRead, strings.Join(chat.NamesOf(info.Readers), ", "))
+	readBy := phrase.InfoRead
+	if m.Edited { // a receipt does not name the version
+		readBy = phrase.InfoReadAnyVersion
+	}
+	add(readBy, strings.Join(chat.NamesOf(info.Readers), ", "))
 	if !info.Signed {
 		add(phrase.InfoAuthor, m.Author())
 		add(phrase.InfoSent, lang.Time(m.Time, now))

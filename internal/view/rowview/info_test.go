@@ -57,6 +57,13 @@ func TestInfoTextSaysWhetherItIsAboutTheEdit(t *testing.T) {
 	}
 }
 
+func TestInfoFactsDoNotClaimThatAnEditWasRead(t *testing.T) {
+	info := chat.Info{Message: chat.Message{Edited: true}, Readers: []chat.Person{{Name: "Bob"}}}
+	if facts, _ := InfoFacts(locale.English, &info, fakenode.Start); facts[0].Label != phrase.InfoReadAnyVersion {
+		t.Errorf("the facts are %+v", facts)
+	}
+}
+
 func TestInfoTextOfADeletedMessageIsAboutTheDeletion(t *testing.T) {
 	info := chat.Info{Message: chat.Message{State: chat.Final, DeletedBy: chat.Person{Name: "n1"}}, Signed: true}
 	if got := InfoText(locale.English, &info); got != phrase.InfoDeleted {
