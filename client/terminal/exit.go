@@ -32,38 +32,54 @@ func (s *session) exitError() error {
 	return err
 }
 
-// tellUndelivered warns about each room in which this session's last message is only on the local node,
-// because no recipient or mailbox is online. It prints nothing if the node is unreachable.
+// tellUndelivered warns about each room in which something that this session has sent is only on the local node. It prints
+// nothing if the node is unreachable.
 func (s *session) tellUndelivered() {
 	ctx, cancel := context.WithTimeout(s.ctx, stallAfter)
 	defer cancel()
-	takes := func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll }
 	for _, id := range s.wroteIn {
 		r, err := s.node.Room(ctx, id)
 		if err != nil || r.Last == nil {
 			continue
 		}
-		delivered := r.Last.Received > 1 || r.Last.Mailed
-		if (!r.Last.Mine || delivered) && !r.UndeliveredChange {
-			continue
-		}
-		hasReaders := r.Members > 1 && r.Kind != chat.Notes || r.Kind == chat.Direct
-		alone := r.Online <= 1 && r.PhonesHere == 0
-		if hasReaders && alone && !slices.ContainsFunc(r.Mailboxes, takes) {
-			what := "message"
-			if !r.Last.Mine || delivered {
-				what = "change"
-			}
-			advice := "Leave the node running: it sends the " + what + " when somebody is online."
-			if r.Waiting.Reason == chat.WaitConsent && r.Waiting.Removed {
-				advice = "You no longer share a room, so it may not arrive until you share one again."
-			}
-			if r.Waiting.Reason == chat.WaitUnaccepted {
-				advice = words.Waiting(r.ID, r.Waiting)
-			}
-			s.print.status("Nobody else has received your last " + what + " in " + r.Name + " yet. " + advice)
+		if notice := cmp.Or(undeliveredNotice(&r), unfetchedNotice(&r)); notice != "" {
+			s.print.status(notice)
 		}
 	}
+}
+
+// undeliveredNotice says that the last message or change in r waits because no recipient or mailbox is online, or returns "".
+func undeliveredNotice(r *chat.Room) string {
+	lastWaits := r.Last.Mine && r.Last.Received <= 1 && !r.Last.Mailed
+	if !lastWaits && !r.UndeliveredChange {
+		return ""
+	}
+	hasReaders := r.Members > 1 && r.Kind != chat.Notes || r.Kind == chat.Direct
+	alone := r.Online <= 1 && r.PhonesHere == 0
+	takes := func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll }
+	if !hasReaders || !alone || slices.ContainsFunc(r.Mailboxes, takes) {
+		return ""
+	}
+	what := "change"
+	if lastWaits {
+		what = "message"
+	}
+	advice := "Leave the node running: it sends the " + what + " when somebody is online."
+	if r.Waiting.Reason == chat.WaitConsent && r.Waiting.Removed {
+		advice = "You no longer share a room, so it may not arrive until you share one again."
+	}
+	if r.Waiting.Reason == chat.WaitUnaccepted {
+		advice = words.Waiting(r.ID, r.Waiting)
+	}
+	return "Nobody else has received your last " + what + " in " + r.Name + " yet. " + advice
+}
+
+// unfetchedNotice says that nobody has the file that was sent last in r, or returns "". A member who is online may not download it.
+func unfetchedNotice(r *chat.Room) string {
+	if !r.Last.Mine || r.Last.File == nil || r.UndeliveredFiles == 0 {
+		return ""
+	}
+	return "No member has fully downloaded your file in " + r.Name + " yet. Leave the node running until somebody has."
 }
 
 // unfinished returns nil if everything was done (with UntilFinal: is final), else an

@@ -83,6 +83,16 @@ func TestPipedChatWarnsWhenLastMessageIsUndelivered(t *testing.T) {
 	}
 }
 
+func TestPipedChatWarnsWhenAMemberWhoIsOnlineLacksTheFile(t *testing.T) {
+	for undelivered := range 2 {
+		change := func(r *chat.Room) { r.Online, r.Last.File, r.UndeliveredFiles = 2, &chat.File{}, undelivered }
+		got := answerTo(t, changedRooms{apitest.New(), change}, "hello")
+		if strings.Contains(got, "No member has fully downloaded your file in lobby") != (undelivered > 0) {
+			t.Errorf("with %d undelivered files: %s", undelivered, got)
+		}
+	}
+}
+
 func TestJSONSentEventReportsWhyMailboxHasNotStoredFile(t *testing.T) {
 	inFolder(t)
 	for full, want := range map[chat.Fullness]string{chat.FullForFiles: "full", "": "pending"} {

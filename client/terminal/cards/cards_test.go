@@ -230,3 +230,10 @@ func TestAVoteWarnsIfItsNumberIsTheTextOfAnotherOption(t *testing.T) {
 		}
 	}
 }
+
+func TestSummaryOfAFinalResultCountsTheLateVotes(t *testing.T) {
+	c := chat.Card{Type: chat.CardPoll, Title: "Lunch?", Closed: true, State: chat.Final, LateVoters: 2}
+	if got := Head(&c, ""); !strings.HasSuffix(got, "2 more came too late to count") {
+		t.Errorf("the summary is %q", got)
+	}
+}

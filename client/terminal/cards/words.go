@@ -31,8 +31,12 @@ func reader() cardview.Reader { return cardview.Reader{Now: zone.Now(), Plays: t
 // Head returns a one-line summary of c, starting with name.
 func Head(c *chat.Card, name string) string {
 	line := head(c, cardview.Of(c, reader()), name)
-	if c.Late && c.State == chat.Final {
+	switch {
+	case c.State != chat.Final:
+	case c.Late:
 		line += " · your last vote came too late"
+	case c.LateVoters > 0:
+		line += fmt.Sprintf(" · %d more came too late to count", c.LateVoters)
 	}
 	return line
 }
