@@ -2,6 +2,7 @@ package ui
 
 import (
 	"cmp"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -112,6 +113,21 @@ func (w *Window) setFront(front bool) {
 	w.updateVisibility()
 }
 
+// uncoveredDelay is how long the messages must be free of dialogs before they count as seen. One dialog often leads to another.
+const uncoveredDelay = 300 * time.Millisecond
+
+// overlaysChanged is called when a dialog, a menu or the picture viewer has opened or closed.
+func (w *Window) overlaysChanged() {
+	if !w.looking {
+		w.uncoverings++
+		w.session.later(uncoveredDelay, func() {
+			w.uncoverings--
+			w.updateVisibility()
+		})
+	}
+	w.updateVisibility()
+}
+
 // updateVisibility updates the session with whether the user can currently see the open room.
 func (w *Window) updateVisibility() {
 	inFront := w.front && !w.hidden
@@ -122,6 +138,7 @@ func (w *Window) updateVisibility() {
 		w.room.ShowMissed()
 	}
 	w.looking = seen
-	w.session.SetSeen(seen && !w.room.Seeking && !w.showsStandIn()) // behind a stand-in, the session has another room open
+	isSettled := w.uncoverings == 0 && !w.room.Seeking
+	w.session.SetSeen(seen && isSettled && !w.showsStandIn()) // behind a stand-in, the session has another room open
 	w.room.SetFront(w.front && !w.hidden)
 }

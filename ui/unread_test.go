@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/testing/fakenode"
+	"tertulia/ui/internal/kit"
 )
 
 func TestReturningToListStopsAtFirstUnreadMessage(t *testing.T) {
@@ -122,6 +123,21 @@ func TestMessagesBehindTheNetworkPageAreNotSeen(t *testing.T) {
 		t.Error("the hidden messages count as seen")
 	}
 	s.win.pages.closeNetwork()
+	s.Until("the messages are seen again", s.win.session.Seen)
+}
+
+func TestMessagesAreNotSeenBetweenTwoDialogs(t *testing.T) {
+	n := fakenode.New()
+	fakenode.Populate(n)
+	s := newStage(t, n)
+	s.win.setFront(true)
+	s.Until("the messages", func() bool { return len(s.win.shown.Messages) > 0 && s.win.session.Seen() })
+	sheet := kit.NewSheet(s.win.win, "First", "Close", "", kit.Small("text"), nil)
+	sheet.Show()
+	sheet.Hide()
+	if s.win.session.Seen() {
+		t.Error("the messages count as seen before the next dialog can open")
+	}
 	s.Until("the messages are seen again", s.win.session.Seen)
 }
 

@@ -49,6 +49,8 @@ type Window struct {
 	unopened bool // the window started in the tray and was never shown
 	looking  bool // the user can see the open room
 
+	uncoverings int // the calls of overlaysChanged whose uncoveredDelay has not passed
+
 	viewState  *viewState
 	room       *conversation.View
 	chair      *chair.Panel
@@ -134,7 +136,7 @@ func (w *Window) build() {
 		Tip:     kit.NewTip(),
 		OnSize:  func() { w.saveState() },
 		OnBare:  w.restoreFocus,
-		OnCover: w.updateVisibility,
+		OnCover: w.overlaysChanged,
 	}
 	screens := container.NewStack(w.main, w.onboarding.Root, w.connecting.Root)
 	content := container.New(root, screens, w.notice.Root, kit.NewHover(root.Tip.Root, w.covered))
