@@ -792,3 +792,31 @@ func TestFilesOfABlockedPersonTravelThroughTheBlockerToTheOtherMembers(t *testin
 		cid.succeeds(cid.ReadFile(t.Context(), lobby, large, io.Discard))
 	})
 }
+
+// Ana has admitted Carla, but has none of her entries.
+func TestLastWordsOfANewcomerThatOnlyARemovedMemberHasReachTheOthers(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := strict(t)
+		carla, room := knocks(t, "n3", ana.invite(chat.InviteOptions{}))
+		ana.untilNewcomers(1)
+		switchOff(carla)
+		ana.acceptsCarla()
+		time.Sleep(meetingTime)
+		switchOff(bob, ana) // in this order, Ana keeps the only vote, and has no other reason to talk to Bob
+		switchOn(bob, carla)
+		carla.untilInside(room)
+		id := bob.untilShown(carla.say("goodbye").ID).ID
+		file := carla.sends("note.txt", []byte("a note"), "").ID
+		carla.succeeds(carla.LeaveRoom(t.Context(), room))
+		time.Sleep(meetingTime)
+		switchOff(bob, carla)
+		ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob")) })
+
+		switchOn(ana, bob)
+		ana.untilShown(id)
+		time.Sleep(time.Minute)
+		ana.wantMembers(1)
+		ana.wantFile(file, chat.FileHere)
+	})
+}

@@ -338,6 +338,8 @@ type FetchRequest struct {
 	Room   ordering.RoomID
 	Wants  []ordering.Want
 	Newest int
+
+	OtherChains bool // also asks for all of each chain that Wants does not name
 }
 
 func (f *FetchRequest) fields(c *coder) {
@@ -355,6 +357,9 @@ func (f *FetchRequest) fields(c *coder) {
 		}
 	})
 	c.limit(branches, MaxBranches)
+	if c.out != nil || len(c.in.B) > 0 { // older versions omit this field
+		c.flag(&f.OtherChains)
+	}
 }
 
 // FetchRun is one run of an answer.

@@ -57,7 +57,7 @@ func everyFrame(t testing.TB) []Frame {
 		&JoinReply{Refused: RefusedExpired},
 		&JoinReply{Refused: RefusedNeedsCreator, Admins: []string{"Ana", "Ben"}, Away: true},
 		&JoinReply{Genesis: run, Heads: vector, Keys: keys},
-		&FetchRequest{Room: ordering.RoomID{1}, Wants: []ordering.Want{{Origin: o, After: 3}}, Newest: 50},
+		&FetchRequest{Room: ordering.RoomID{1}, Wants: []ordering.Want{{Origin: o, After: 3}}, Newest: 50, OtherChains: true},
 		&FetchRun{Run: run},
 		&DirectRequest{Genesis: run},
 		&DirectRequest{Genesis: run, Accepted: true, Acceptance: run},

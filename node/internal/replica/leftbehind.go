@@ -3,7 +3,6 @@ package replica
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -21,7 +20,7 @@ var errEnoughFetched = errors.New("node: the removed device has sent as much as 
 // fetchLeftBehind fetches, in the background, the entries of members that the removed device d has and this device lacks. The
 // request does not reveal how much was written since the removal became known.
 func (t *transfers) fetchLeftBehind(d ordering.DeviceKey, removal ordering.Ref) {
-	req := wire.FetchRequest{Room: t.ID}
+	req := wire.FetchRequest{Room: t.ID, OtherChains: true}
 	for origin, seq := range t.state.core.Graph().UnawareOf(removal) {
 		req.Wants = append(req.Wants, ordering.Want{Origin: origin, After: seq})
 	}
@@ -55,13 +54,14 @@ func (t *transfers) takeLeftBehind(d ordering.DeviceKey, runs []ordering.Verifie
 		return
 	}
 	g := t.state.core.Graph()
-	for i, last := range slices.Backward(runs) {
-		if !g.IsMember(last.Run().Origin().Device) || g.HoldsRef(last.Run().Last().Ref()) {
+	taken := 0
+	for i, v := range runs { // a run that is taken may admit the author of a later one
+		if !g.IsMember(v.Run().Origin().Device) || g.HoldsRef(v.Run().Last().Ref()) {
 			continue
 		}
-		for _, v := range runs[:i+1] {
-			t.refused(t.state.core.Receive(t.Host.Now(), d, v))
+		for _, next := range runs[taken : i+1] {
+			t.refused(t.state.core.Receive(t.Host.Now(), d, next))
 		}
-		return
+		taken = i + 1
 	}
 }

@@ -2,6 +2,7 @@ package replica
 
 import (
 	"context"
+	"slices"
 
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -34,8 +35,12 @@ func (r *Room) ServeFetch(
 		}
 		return false, err
 	}
+	wants, err := r.wantsOf(ctx, req)
+	if err != nil {
+		return false, err
+	}
 	sent := 0
-	for run, err := range r.Host.Store.Runs(ctx, req.Room, req.Wants, fetchBytes) {
+	for run, err := range r.Host.Store.Runs(ctx, req.Room, wants, fetchBytes) {
 		if err == nil {
 			err = r.served.Charge(ctx, d, run.Size())
 		}
@@ -48,6 +53,25 @@ func (r *Room) ServeFetch(
 		sent += run.Size()
 	}
 	return sent >= fetchBytes, nil
+}
+
+// wantsOf returns req.Wants, and adds the other chains of the room if req asks for them.
+func (r *Room) wantsOf(ctx context.Context, req wire.FetchRequest) ([]ordering.Want, error) {
+	if !req.OtherChains {
+		return req.Wants, nil
+	}
+	origins, err := r.Origins(ctx)
+	named := make(map[ordering.Origin]bool, len(req.Wants))
+	for _, w := range req.Wants {
+		named[w.Origin] = true
+	}
+	wants := slices.Clone(req.Wants)
+	for _, origin := range origins {
+		if !named[origin] && len(wants) < ordering.MaxOrigins {
+			wants = append(wants, ordering.Want{Origin: origin})
+		}
+	}
+	return wants, err
 }
 
 // ServeFinals sends a member the final list after req.After, read from disk.
