@@ -63,10 +63,12 @@ func TestReadReceiptsReturnAfterARecoveryWithoutReadingAgain(t *testing.T) {
 			time.Sleep(time.Minute)
 		})
 		meetBriefly(ana, bob)
+		bob.workAlone(func() { bob.untilReadBy(id, "Cid") })
 		meetBriefly(ana, cid)
 
 		switchOn(ana, bob)
 		bob.untilReadBy(id, "Cid")
+		ana.untilReadBy(id, "Cid")
 		switchOn(cid)
 		cid.wantUnread(1)
 	})

@@ -39,13 +39,14 @@ const (
 	SettingWithdrawn      = "withdrawn "       // + room id: set if the user has cancelled the last request to join; survives the deletion
 	SettingDeletedMembers = "deleted members " // + room id: digests of the devices of a deleted group, as JSON; survives the deletion
 
-	SettingAttestations = "attestations/" // + room id: the attestations that this node forwards
-	SettingRejection    = "rejection/"    // + room id: the member that does not accept this device's admission, and why
-	SettingReordered    = "reordered/"    // + room id: when a recovery last replaced the order here, in Unix milliseconds
-	SettingIntactChain  = "intact-chain/" // + room id + "/" + origin tag: set if a recovery has made that instance start over
-	SettingAwaited      = "awaited/"      // + room id + "/" + device in hex: the disappearing messages whose files it waits for
-	SettingHolders      = "holders/"      // + file id: the keys of the devices that have confirmed a complete copy, concatenated
-	SettingHoldersSince = "holders_since" // when recording of file holders began, in Unix milliseconds
+	SettingAttestations = "attestations/"  // + room id: the attestations that this node forwards
+	SettingRejection    = "rejection/"     // + room id: the member that does not accept this device's admission, and why
+	SettingReordered    = "reordered/"     // + room id: when a recovery last replaced the order here, in Unix milliseconds
+	SettingEarlierReads = "earlier-reads/" // + room id: what each person had read before that recovery, as JSON
+	SettingIntactChain  = "intact-chain/"  // + room id + "/" + origin tag: set if a recovery has made that instance start over
+	SettingAwaited      = "awaited/"       // + room id + "/" + device in hex: the disappearing messages whose files it waits for
+	SettingHolders      = "holders/"       // + file id: the keys of the devices that have confirmed a complete copy, concatenated
+	SettingHoldersSince = "holders_since"  // when recording of file holders began, in Unix milliseconds
 
 	SettingMailbox       = "mailbox"         // set if the node is a mailbox
 	SettingMailboxLink   = "mailbox/link/"   // + its id: a link of this mailbox, as JSON

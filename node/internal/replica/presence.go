@@ -38,7 +38,8 @@ type presence struct {
 	spreader  ordering.DeviceKey // relays receipts in a large room; zero if none
 	orderTags map[uint64]uint32  // cache of orderTag, by final index
 
-	elsewhere chat.Reader // see [chat.Room.ReadElsewhere]
+	earlierReads []roomview.Reader // see earlierreads.go
+	elsewhere    chat.Reader       // see [chat.Room.ReadElsewhere]
 }
 
 // maxOrderTags is the size at which presence.orderTags is emptied.
@@ -60,8 +61,9 @@ func (p *presence) load(ctx context.Context) error {
 	}
 	p.Unkept = nil
 	p.Due = time.Time{}
-	p.durable = p.Readers(p.lines.Authors, p.admittedAt)
-	return errors.Join(err, marksErr)
+	earlierErr := p.loadEarlierReads(ctx)
+	p.durable = p.readers()
+	return errors.Join(err, marksErr, earlierErr)
 }
 
 // forgetOrder holds back the receipts until the room, which starts over, has an order to check them against.
@@ -71,7 +73,7 @@ func (p *presence) forgetOrder() {
 	p.entryMarks = entryMarks{}
 	p.HoldBackTagged()
 	p.private.HoldBackTagged()
-	p.durable = p.Readers(p.lines.Authors, p.admittedAt)
+	p.durable = p.readers()
 }
 
 // admittedAt returns the Lamport time of a device's admission to a group. It returns 0 in a private room, where earlier
@@ -239,7 +241,7 @@ func (p *presence) SendDue(now time.Time) {
 			return
 		}
 		p.Unkept = nil
-		p.durable = p.Readers(p.lines.Authors, p.admittedAt)
+		p.durable = p.readers()
 	}
 	p.sendPrivate(now)
 	p.onMarks()

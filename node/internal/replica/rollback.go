@@ -49,6 +49,9 @@ func (r *Room) handleRollback(cause core.Event) {
 	}
 	if cause.ByRecovery {
 		put[host.SettingReordered+r.ID.String()] = strconv.AppendInt(nil, r.Host.Now().UnixMilli(), 10)
+		if reads, err := r.presence.encodeReads(); err == nil { // otherwise the readers' next marks restore the receipts
+			put[r.presence.earlierReadsSetting()] = reads
+		}
 	}
 	m := r.meta
 	m.State = string(chat.Joining)
