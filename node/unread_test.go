@@ -139,3 +139,21 @@ func TestNewlyLinkedDeviceHasTheSameUnreadMessages(t *testing.T) {
 		})
 	}
 }
+
+func TestMessagesOfAnEarlierStayAreNotUnreadAfterDeletingAndRejoining(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		room := bob.state(lobby).ID
+		bob.untilShown(ana.tell("read before leaving"))
+		bob.readAll()
+		bob.succeeds(bob.LeaveRoom(t.Context(), room))
+		time.Sleep(time.Minute)
+		bob.succeeds(bob.DeleteRoom(t.Context(), room, false))
+		bob.join(ana.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		bob.wantUnread(0)
+		bob.untilShown(ana.tell("welcome back"))
+		bob.wantUnread(1)
+	})
+}

@@ -328,7 +328,9 @@ func (ls *lines) followsAdmission(e *ordering.Entry) bool {
 	g, self := ls.state.core.Graph(), ls.state.self.Device
 	isOwn := func(o ordering.Origin) bool { return o.Device == self }
 	isInEarlierStay := !g.EverWent(self) && slices.ContainsFunc(ls.state.meta.Target.Origins(), isOwn)
-	return !isInEarlierStay && g.WasMemberAt(e.ID(), self)
+	// The graph may be ahead of e, because a download arrives in batches.
+	followsCurrentAdmission := g.IsMember(self) && e.TS > g.AdmittedAt(self)
+	return !isInEarlierStay && followsCurrentAdmission && g.WasMemberAt(e.ID(), self)
 }
 
 // wasAlreadyIn reports whether this device has taken part in the room before e was written, and has kept its history.
