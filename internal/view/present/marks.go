@@ -52,7 +52,9 @@ func (s *Session) sendMarks(ctx context.Context, read []chat.Message, atEnd bool
 	node, namesMessages := s.node.(seenMarker)
 	firstUnread := s.feed.index(knownUnread)
 	firstTentative := slices.IndexFunc(read, func(m chat.Message) bool { return m.State == chat.Tentative })
-	if atEnd || !namesMessages || firstUnread < 0 || firstTentative < 0 {
+	orderMayChange := !atEnd && firstTentative >= 0
+	canMarkByID := namesMessages && firstUnread >= 0
+	if !orderMayChange || !canMarkByID {
 		return s.sendMark(ctx, read[len(read)-1].Position, knownUnread)
 	}
 	if firstUnread < firstTentative {

@@ -227,8 +227,9 @@ func (ds *Conversations) consider(
 	wasHome := slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
 		return r.View().Authors.IsOwnDevice(maker, g.Pair.From)
 	})
-	// This device may have the room without having met its creator.
-	isKnown := maker == self || ds.people.Linked.Has(maker) || wasHome || ds.rooms.Room(l.Room) != nil
+	isByOwnDevice := maker == self || ds.people.Linked.Has(maker) || wasHome
+	hasRoom := ds.rooms.Room(l.Room) != nil // this device may have the room without having met its creator
+	isKnown := isByOwnDevice || hasRoom
 	if _, own := ds.people.KeyOf(g.Pair.From); own && isKnown {
 		return ds.takeBack(ctx, d, run, g, l)
 	}

@@ -57,8 +57,8 @@ func highestHeld(h core.Held) uint64 {
 }
 
 // update returns v.Delivered, given the previous view. View.Held covers only current members, but a message
-// stays delivered when the only member that has it goes, except as [roomview.View.IsOnlyWithLeavers] says. What that member receives afterwards, such as its own
-// removal, does not count.
+// stays delivered when the only member that has it is removed. What that member receives afterwards, such as its own
+// removal, does not count. For a member that leaves, see [roomview.View.IsOnlyWithLeavers].
 func (d *delivered) update(old, v *roomview.View) ordering.Vector {
 	hasJustGone := func(m dag.Member) bool { return m.Former && old.Member[m.Device] }
 	if old != nil && slices.ContainsFunc(v.Members, hasJustGone) {

@@ -12,15 +12,16 @@ import (
 	"tertulia/ordering"
 )
 
-// An index mark means nothing once a recovery has replaced the order, and its signer may stay away for weeks. So a replica
-// that starts over notes which messages the marks covered. It shows them as read, but cannot forward that knowledge.
+// A read receipt usually names a position in the final order. A recovery replaces that order, which makes the receipt invalid,
+// and the reader may not send a new one for weeks. So before a replica adopts the new order, it converts the receipts to
+// message IDs and stores those. The result is not signed, so it is only shown here, and never forwarded.
 
-// maxEarlierReads limits the people whose reading is noted.
+// maxEarlierReads is the number of people whose receipts are kept across a recovery.
 const maxEarlierReads = 1024
 
 func (p *presence) earlierReadsSetting() string { return host.SettingEarlierReads + p.ID.String() }
 
-// encodeReads returns what each person has read in a form that does not depend on the order.
+// encodeReads returns the current read receipts as JSON, with message IDs in place of positions.
 func (p *presence) encodeReads() ([]byte, error) {
 	readers := slices.Clone(p.durable[:min(len(p.durable), maxEarlierReads)])
 	covered := make(map[uint64]chat.MessageSet) // most people have read equally far
@@ -45,7 +46,7 @@ func (p *presence) loadEarlierReads(ctx context.Context) error {
 	return json.Unmarshal(stored, &p.earlierReads)
 }
 
-// readers returns what each person has read, by the current marks and by those of an earlier order.
+// readers returns one receipt per person, which combines the current receipts with those from before a recovery.
 func (p *presence) readers() []roomview.Reader {
 	current := p.Readers(p.lines.Authors, p.admittedAt)
 	if len(p.earlierReads) == 0 {

@@ -328,7 +328,7 @@ func (ls *lines) followsAdmission(e *ordering.Entry) bool {
 	g, self := ls.state.core.Graph(), ls.state.self.Device
 	isOwn := func(o ordering.Origin) bool { return o.Device == self }
 	isInEarlierStay := !g.EverWent(self) && slices.ContainsFunc(ls.state.meta.Target.Origins(), isOwn)
-	// The graph may be ahead of e, because a download arrives in batches.
+	// Entries are downloaded in batches, so the graph may already have a Leave and a new Admit that came after e.
 	followsCurrentAdmission := g.IsMember(self) && e.TS > g.AdmittedAt(self)
 	return !isInEarlierStay && followsCurrentAdmission && g.WasMemberAt(e.ID(), self)
 }

@@ -91,7 +91,7 @@ func (s *strangers) pushAdmissions(to ...ordering.DeviceKey) {
 }
 
 // introduction returns the chain of Admit entries that led to this device's admission. Only an administrator can readmit
-// a removed device, so the entries that made the admitters of returned devices administrators come first.
+// a removed device. If a device in the chain was readmitted, the appointment of that administrator therefore comes first.
 func (s *strangers) introduction() (runs []ordering.Run) {
 	g, self := s.state.core.Graph(), s.state.self.Device
 	chain := g.LastAdmissions(self, maxIntroduction)
