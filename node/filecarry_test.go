@@ -520,3 +520,42 @@ func TestMemberStartsCarryingWhenAPhoneUserJoins(t *testing.T) {
 		ben.wantStored(ids, true)
 	})
 }
+
+func TestFileIsUndeliveredAgainOnceItsOnlyCarrierHasEvictedIt(t *testing.T) {
+	t.Parallel()
+	for name, isSenderOn := range map[string]bool{"the sender is on": true, "the sender is off": false} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := allOff(t, "Ana", "Bob", "Cid")
+				ana, bob := nodes[0], nodes[1]
+				switchOn(ana, bob)
+				id := ana.sends("rota.bin", video, "").ID
+				wantHolders := func(want int) {
+					t.Helper()
+					time.Sleep(handOverTime)
+					_, isWarned := ana.warned(chat.WarnUpload)
+					if got := ana.shown(id).Received - 1; got != want || isWarned != (want == 0) {
+						t.Fatalf("%d others have the file, want %d; the upload warning is shown: %t", got, want, isWarned)
+					}
+				}
+				wantHolders(1)
+
+				if !isSenderOn {
+					switchOff(ana)
+				}
+				bob.limitsFiles(chat.FileLimits{Carry: chat.CarryNothing})
+				if !isSenderOn {
+					switchOn(ana)
+				}
+				wantHolders(0)
+				switchOff(ana)
+				switchOn(ana)
+				wantHolders(0)
+
+				bob.receives(id, video)
+				wantHolders(1)
+			})
+		})
+	}
+}

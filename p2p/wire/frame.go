@@ -400,7 +400,8 @@ type FileRequest struct {
 // the member has the complete file. A member that only carries the file sends its id instead (F1).
 const IfWhole = 1
 
-// NowWhole is a value of FileRequest.First. With Count 0, it announces that the sender now has the complete file (F2).
+// NowWhole is a value of FileRequest.First. With Count 0, it announces that the sender now has the complete file (F2),
+// or has evicted it (F4).
 const NowWhole = 2
 
 func (f *FileRequest) fields(c *coder) {

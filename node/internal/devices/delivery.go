@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -23,9 +24,9 @@ const maxReportedFiles = 4096
 // fileDeliveries knows which devices have the files that the person has sent.
 type fileDeliveries interface {
 	// Recipients returns, for each of a room's recent files that another person has, one device of such a person.
-	Recipients(context.Context, *replica.Room) map[files.ID]ordering.DeviceKey
-	// Confirm records that a device has all of a file.
-	Confirm(context.Context, files.ID, ordering.DeviceKey)
+	Recipients(context.Context, *replica.Room) map[files.ID]filecache.Recipient
+	// NoteRecipient records a recipient that a linked device has reported.
+	NoteRecipient(context.Context, files.ID, filecache.Recipient)
 }
 
 // deviceInRoom identifies a linked device in one room.
@@ -71,9 +72,10 @@ func (ds *Devices) askDelivery(ctx context.Context, d ordering.DeviceKey, r *rep
 	in := ordering.Decoder{B: reply.Data}
 	upTo := in.Vector()
 	for len(in.B) > 0 && in.Err == nil {
-		file, holder := files.ID(in.Hash()), in.Device()
+		file := files.ID(in.Hash())
+		to := filecache.Recipient{Device: in.Device(), IsCarrier: in.Flag()}
 		if in.Err == nil {
-			ds.Files.Confirm(ctx, file, holder)
+			ds.Files.NoteRecipient(ctx, file, to)
 		}
 	}
 	if in.Err != nil {
@@ -91,12 +93,13 @@ func (ds *Devices) ServeDelivery(ctx context.Context, d ordering.DeviceKey, req 
 	var out ordering.Encoder
 	out.Vector(r.DeliveredUpTo())
 	count := 0
-	for file, holder := range ds.Files.Recipients(ctx, r) {
+	for file, to := range ds.Files.Recipients(ctx, r) {
 		if count == maxReportedFiles {
 			break
 		}
 		out.Raw(file[:])
-		out.Raw(holder[:])
+		out.Raw(to.Device[:])
+		out.Flag(to.IsCarrier)
 		count++
 	}
 	return wire.MailReply{Data: out.B}

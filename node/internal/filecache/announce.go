@@ -11,7 +11,8 @@ import (
 	"tertulia/storage/files"
 )
 
-// A node that completes a file announces it to the peers that asked for it in vain, so that they need not poll (F2).
+// A node that completes a file announces it to the peers that asked for it in vain, so that they need not poll (F2). A node
+// that evicts a carried file announces that to the file's sender (F4).
 
 // askers remembers which peers have asked for files that are not complete here. It is safe for concurrent use.
 type askers struct {
@@ -59,19 +60,33 @@ func (a *askers) take(id files.ID) []asker {
 // announce tells the connected askers that a file is complete. The others ask again when they reconnect.
 func (c *Cache) announce(id files.ID) {
 	for _, to := range c.askers.take(id) {
-		r := c.rooms.Room(to.room)
-		if r == nil || !r.View().Keeps(to.device) || c.host.Connections.SessionOf(to.device) == 0 {
-			continue
+		if r := c.rooms.Room(to.room); r != nil {
+			c.announceTo(r, to.device, id)
 		}
-		c.host.Go(func(ctx context.Context) {
-			req := wire.FileRequest{Room: to.room, File: ordering.Hash(id), First: wire.NowWhole}
-			// An error means that the connection broke.
-			_ = c.host.Net.File(ctx, to.device, req, func(int, []byte) error { return nil })
-		})
 	}
 }
 
-// announced handles a peer's announcement of a complete file.
+// announceEviction tells the connected devices of a file's sender that the carried copy is gone. The others ask when they
+// reconnect.
+func (c *Cache) announceEviction(f attachment) {
+	for _, d := range f.room.View().DevicesWith(f.message.Origin.Device) {
+		c.announceTo(f.room, d, f.id)
+	}
+}
+
+// announceTo tells a peer, if it is connected, that the local copy of a file has changed.
+func (c *Cache) announceTo(r *replica.Room, d ordering.DeviceKey, id files.ID) {
+	if !r.View().Keeps(d) || c.host.Connections.SessionOf(d) == 0 {
+		return
+	}
+	c.host.Go(func(ctx context.Context) {
+		req := wire.FileRequest{Room: r.ID, File: ordering.Hash(id), First: wire.NowWhole}
+		// An error means that the connection broke.
+		_ = c.host.Net.File(ctx, d, req, func(int, []byte) error { return nil })
+	})
+}
+
+// announced handles a peer's announcement that its copy of a file has changed.
 func (c *Cache) announced(id files.ID) {
 	if x := c.pendingFetch(id); x != nil {
 		x.again.Wake()

@@ -248,7 +248,7 @@ func (c *Cache) ServeReliedOn(ctx context.Context, d ordering.DeviceKey, req wir
 		return wire.MailReply{}
 	}
 	if id := files.ID(req.Data); r.View().Member[d] && c.keeps(id) {
-		if _, err := c.Deliveries.holders.add(ctx, id, reliedOn); err != nil {
+		if _, err := c.Deliveries.holders.note(ctx, id, reliedOn, keptCopy); err != nil {
 			r.Log.Warn("could not store that a member relies on a file", "err", err)
 		}
 	}

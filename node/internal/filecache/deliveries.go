@@ -40,7 +40,7 @@ type Deliveries struct {
 	linked  *people.Linked
 	rooms   *registry.Registry
 	store   *files.Store
-	holders holders
+	holders *holders
 	prober  prober
 	since   time.Time // when this data directory began to record holders
 	mailed  sync.Map  // by room and mailbox: the set of files that the mailbox has reported as complete
@@ -71,11 +71,11 @@ func newDeliveries(h *host.Host, linked *people.Linked, rooms *registry.Registry
 		linked:  linked,
 		rooms:   rooms,
 		store:   store,
-		holders: holders{store: h.Store},
+		holders: newHolders(h.Store),
 		since:   holdersSince(h),
 		sent:    make(map[ordering.RoomID][]sentFile),
 	}
-	ds.prober = prober{host: h, has: ds.askPeer, confirmed: ds.Confirm, queues: make(map[ordering.DeviceKey]*probeQueue)}
+	ds.prober = prober{host: h, ask: ds.askPeer, answered: ds.noteCopy, queues: make(map[ordering.DeviceKey]*probeQueue)}
 	return ds
 }
 
@@ -191,13 +191,22 @@ func (ds *Deliveries) isOnOffer(ctx context.Context, room ordering.RoomID, f sen
 	return r != nil && !ds.isDeleted(ctx, r, &row)
 }
 
+// Recipient is a device of another person that has all of a file.
+type Recipient struct {
+	Device    ordering.DeviceKey
+	IsCarrier bool // the device only carries the file, and may evict it
+}
+
 // Recipients returns, for each of a room's tracked files that another person has, one device of such a person.
-func (ds *Deliveries) Recipients(ctx context.Context, r *replica.Room) map[files.ID]ordering.DeviceKey {
-	recipients := make(map[files.ID]ordering.DeviceKey)
+// A device that has kept the file comes before a carrier.
+func (ds *Deliveries) Recipients(ctx context.Context, r *replica.Room) map[files.ID]Recipient {
+	recipients := make(map[files.ID]Recipient)
+	isOfOtherPerson := ds.isOfOtherPerson(r.View())
 	for _, f := range ds.sentIn(r.ID) {
-		holders := ds.holders.of(ctx, f.id)
-		if i := slices.IndexFunc(holders, ds.isOfOtherPerson(r.View())); i >= 0 {
-			recipients[f.id] = holders[i]
+		for _, d := range ds.holders.of(ctx, f.id) {
+			if found, isFound := recipients[f.id]; isOfOtherPerson(d) && (!isFound || found.IsCarrier) {
+				recipients[f.id] = Recipient{Device: d, IsCarrier: ds.holders.hasOnlyCarried(ctx, f.id, d)}
+			}
 		}
 	}
 	return recipients
@@ -248,7 +257,7 @@ func (ds *Deliveries) NoteMailed(
 ) {
 	for _, f := range ds.sentIn(room) {
 		if whole[f.id] {
-			ds.Confirm(ctx, f.id, mailbox)
+			ds.noteCopy(ctx, f.id, mailbox, keptCopy)
 		}
 	}
 	old, answered := ds.mailed.Swap([2][32]byte{room, mailbox}, whole)
@@ -266,17 +275,28 @@ func (ds *Deliveries) noteRead(ctx context.Context, r *replica.Room, row *storag
 		other = g.Key != nil && people.PersonKey(g.Key) != row.ClientKey
 	}
 	if tracked && other {
-		ds.Confirm(ctx, f.id, localReader)
+		ds.noteCopy(ctx, f.id, localReader, keptCopy)
 	}
 }
 
-// Confirm records that a device has all of a file.
-func (ds *Deliveries) Confirm(ctx context.Context, id files.ID, d ordering.DeviceKey) {
-	added, err := ds.holders.add(ctx, id, d)
+// NoteRecipient records a holder that a linked device has reported. What a carrier has told this device itself takes
+// precedence, because the carrier may have evicted the file since.
+func (ds *Deliveries) NoteRecipient(ctx context.Context, id files.ID, to Recipient) {
+	switch {
+	case !to.IsCarrier:
+		ds.noteCopy(ctx, id, to.Device, keptCopy)
+	case !ds.holders.hasOnlyCarried(ctx, id, to.Device):
+		ds.noteCopy(ctx, id, to.Device, carriedCopy)
+	}
+}
+
+// noteCopy records which copy of a file a device has.
+func (ds *Deliveries) noteCopy(ctx context.Context, id files.ID, d ordering.DeviceKey, held peerCopy) {
+	isChanged, err := ds.holders.note(ctx, id, d, held)
 	if err != nil {
 		ds.host.Log.Warn("could not store who has a file", "file", id.String(), "err", err)
 	}
-	if !added {
+	if !isChanged {
 		return
 	}
 	ds.arrivals.Add(1)

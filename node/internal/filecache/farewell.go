@@ -21,19 +21,18 @@ import (
 // former member cannot send file requests.
 const ArrivedCall = "file-arrived"
 
-// askPeer reports whether a peer has all of a file.
-func (ds *Deliveries) askPeer(ctx context.Context, d ordering.DeviceKey, f roomFile) (bool, error) {
-	if r := ds.rooms.Room(f.room); r != nil && r.View().Former(ds.host.Device) {
-		reply, err := ds.host.Net.Mail(ctx, d, wire.MailRequest{Call: ArrivedCall, Room: f.room, Data: f.file[:]})
-		hasArrived := bytes.Equal(reply.Data, f.file[:])
-		if hasArrived {
-			ds.handOvers.confirm(f.room, heldCopy{f.file, d})
-			ds.recheckFarewell(f.room)
-		}
-		return hasArrived, err
+// askPeer asks a peer which copy of a file it has.
+func (ds *Deliveries) askPeer(ctx context.Context, d ordering.DeviceKey, f roomFile) (peerCopy, error) {
+	if r := ds.rooms.Room(f.room); r == nil || !r.View().Former(ds.host.Device) {
+		return askCopy(ctx, ds.host, f.room, d, f.file)
 	}
-	held, err := askCopy(ctx, ds.host, f.room, d, f.file)
-	return held != noCopy, err
+	reply, err := ds.host.Net.Mail(ctx, d, wire.MailRequest{Call: ArrivedCall, Room: f.room, Data: f.file[:]})
+	if !bytes.Equal(reply.Data, f.file[:]) {
+		return noCopy, err
+	}
+	ds.handOvers.confirm(f.room, heldCopy{f.file, d})
+	ds.recheckFarewell(f.room)
+	return carriedCopy, err // the reply does not say whether the peer keeps the file
 }
 
 // ServeArrived answers an ArrivedCall. The reply repeats the file's id if the file is here.

@@ -55,9 +55,9 @@ func askCopy(
 // prober polls peers until they confirm a file, because the protocol has no message for a finished download. Each
 // peer with pending probes has its own goroutine, so that a slow peer delays no other.
 type prober struct {
-	host      *host.Host
-	has       func(context.Context, ordering.DeviceKey, roomFile) (bool, error)
-	confirmed func(context.Context, files.ID, ordering.DeviceKey)
+	host     *host.Host
+	ask      func(context.Context, ordering.DeviceKey, roomFile) (peerCopy, error)
+	answered func(context.Context, files.ID, ordering.DeviceKey, peerCopy)
 
 	mu     sync.Mutex
 	queues map[ordering.DeviceKey]*probeQueue
@@ -110,9 +110,10 @@ func (p *prober) run(ctx context.Context, d ordering.DeviceKey, q *probeQueue) {
 			continue
 		case <-time.After(time.Until(next.due)):
 		}
-		has, err := p.has(ctx, d, f)
-		if has {
-			p.confirmed(ctx, f.file, d)
+		held, err := p.ask(ctx, d, f)
+		has := held != noCopy
+		if has || err == nil {
+			p.answered(ctx, f.file, d, held)
 		}
 		p.mu.Lock()
 		switch {

@@ -261,6 +261,7 @@ func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileReques
 	id := files.ID(req.File)
 	if req.Count == 0 && req.First == wire.NowWhole {
 		c.announced(id)
+		c.Deliveries.probeIfTracked(r, d, id, false)
 		return nil
 	}
 	c.noteAsker(id, asker{r.ID, d})
@@ -269,7 +270,7 @@ func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileReques
 	}
 	switch {
 	case req.Count > 0 || req.First != wire.IfWhole:
-		defer c.Deliveries.requested(r, d, id)
+		defer c.Deliveries.probeIfTracked(r, d, id, true)
 	case !c.keeps(id):
 		return nil
 	case c.Store.Carried(id):

@@ -214,6 +214,7 @@ func (c *Cache) evictLocked(id files.ID) error {
 		return nil
 	}
 	defer c.notifyRoom(f.room)
+	defer c.announceEviction(f)
 	return c.Store.Remove(id)
 }
 

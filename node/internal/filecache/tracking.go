@@ -15,7 +15,8 @@ import (
 	"tertulia/storage/files"
 )
 
-// A peer is probed for a tracked file when the file is sent, when the peer requests the file, and when the peer connects.
+// A peer is probed for a tracked file when the file is sent, when the peer requests or announces the file, and when the peer
+// connects.
 
 // resume restores tracking at startup, for the files sent within DeliveryPeriod and those in newest. newest
 // lists the room's latest files, newest first.
@@ -86,7 +87,10 @@ func (ds *Deliveries) untrack(room ordering.RoomID, entry ordering.EntryID) {
 // connected asks a newly connected peer which of the room's tracked files it has.
 func (ds *Deliveries) connected(ctx context.Context, r *replica.Room, d ordering.DeviceKey) {
 	for _, f := range ds.sentIn(r.ID) {
-		ds.probe(ctx, r, d, f.id, false)
+		isSettled := ds.host.Since(f.written) >= DeliveryPeriod && slices.Contains(ds.holders.of(ctx, f.id), d)
+		if !isSettled {
+			ds.probe(ctx, r, d, f.id, false)
+		}
 	}
 }
 
@@ -100,17 +104,17 @@ func (ds *Deliveries) probeUndelivered(ctx context.Context, r *replica.Room) {
 	}
 }
 
-// requested probes a peer that is downloading a file.
-func (ds *Deliveries) requested(r *replica.Room, d ordering.DeviceKey, id files.ID) {
+// probeIfTracked probes a peer whose copy of a file may have changed. retry is set if the peer is downloading the file.
+func (ds *Deliveries) probeIfTracked(r *replica.Room, d ordering.DeviceKey, id files.ID, retry bool) {
 	if slices.ContainsFunc(ds.sentIn(r.ID), func(f sentFile) bool { return f.id == id }) {
-		ds.probe(context.Background(), r, d, id, true)
+		ds.probe(context.Background(), r, d, id, retry)
 	}
 }
 
 func (ds *Deliveries) probe(ctx context.Context, r *replica.Room, d ordering.DeviceKey, id files.ID, retry bool) {
 	v := r.View()
 	isOver := v.Meta.State == roomview.StateLeft && v.Meta.Reason != roomview.ReasonUntold
-	isKnown := slices.Contains(ds.holders.of(ctx, id), d)
+	isKnown := ds.holders.hasKept(ctx, id, d)
 	if v.Former(ds.host.Device) && v.Member[d] {
 		isKnown = ds.handOvers.isConfirmed(r.ID, heldCopy{id, d})
 	}

@@ -46,6 +46,7 @@ const (
 	SettingIntactChain  = "intact-chain/"  // + room id + "/" + origin tag: set if a recovery has made that instance start over
 	SettingAwaited      = "awaited/"       // + room id + "/" + device in hex: the disappearing messages whose files it waits for
 	SettingHolders      = "holders/"       // + file id: the keys of the devices that have confirmed a complete copy, concatenated
+	SettingCarriers     = "carriers/"      // + file id: the same for the devices that have had only a carried copy
 	SettingHoldersSince = "holders_since"  // when recording of file holders began, in Unix milliseconds
 
 	SettingMailbox       = "mailbox"         // set if the node is a mailbox
