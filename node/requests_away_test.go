@@ -568,3 +568,39 @@ func TestNewcomerThatCancelledAfterItsAdmissionKeepsNothing(t *testing.T) {
 		carla.wantCarried(0)
 	})
 }
+
+func TestAdministratorWhoDidNotMakeTheInviteIsAskedAboutARemovedMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dee")
+		ana, bob, cid, dee := nodes[0], nodes[1], nodes[2], nodes[3]
+		ana.promote(bob)
+		ana.remove(dee)
+		time.Sleep(meetingTime)
+		link := ana.invite(chat.InviteOptions{})
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		time.Sleep(meetingTime)
+		must(dee.JoinRoom(t.Context(), link))(t)
+		time.Sleep(meetingTime)
+		switchOff(cid)
+
+		switchOn(bob) // Bob lacks the request that Cid has recorded
+		time.Sleep(meetingTime)
+		bob.wantMembers(3)
+		bob.untilNewcomers(1)
+		bob.succeeds(bob.AcceptNewcomer(t.Context(), lobby, "Dee"))
+		time.Sleep(meetingTime)
+		switchOff(bob, dee)
+
+		meetBriefly(ana, cid)
+		ana.workAlone(func() { ana.succeeds(ana.RefuseNewcomer(t.Context(), lobby, "Dee")) })
+		switchOn(ana, bob)
+		time.Sleep(meetingTime)
+		for _, r := range []*rig{ana, bob} {
+			if name, _ := r.warned(chat.WarnStray); name != "Dee" {
+				t.Errorf("%s is warned of %q, want Dee", r.NodeID(), name)
+			}
+		}
+	})
+}

@@ -171,8 +171,9 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 	// have admitted the newcomer itself.
 	isTrusted := recorded != nil && !r.requests.needsAdmin(recorded)
 	_, isRemoved := g.Removal(c.Device)
-	isCopyOfRemoved := isRemoved && c.isCopy // the Admit also lets in the original, which may be stolen
-	isDoubtfulReturn := isCopyOfRemoved || r.isReturnInQuestion(recorded)
+	isMadeHere := func(i dag.Invite) bool { return i.Key == c.Invite && i.By == r.self.Device }
+	// The Admit of a copy also lets in the original, which may be stolen.
+	isDoubtfulReturn := isRemoved && (c.isCopy || !slices.ContainsFunc(g.Invites(), isMadeHere))
 	isDoubtfullyLate := isLate && !isTrusted
 	needsApproval := g.HasRule(ordering.Ask) || isDoubtfullyLate || isDoubtfulReturn
 	_, adminsAreAway := r.View().Approvers()
@@ -197,18 +198,6 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 	default:
 		r.writeAdmit(c, answer)
 	}
-}
-
-// isReturnInQuestion reports whether x, which may be nil, is the open request of a removed device, by an invite that was
-// made on another device. The administrators were asked about that request, so it waits for their answer.
-func (r *Room) isReturnInQuestion(x *request) bool {
-	if !x.isOpen() {
-		return false
-	}
-	g := r.core.Graph()
-	_, isRemoved := g.Removal(x.Device)
-	isMadeHere := func(i dag.Invite) bool { return i.Key == x.Invite && i.By == r.self.Device }
-	return isRemoved && !slices.ContainsFunc(g.Invites(), isMadeHere)
 }
 
 // writeAdmit writes the Admit entry and sends the reply once the entry is durable.

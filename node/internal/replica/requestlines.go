@@ -152,7 +152,7 @@ func (x *request) isSettled(g *dag.Graph) bool {
 
 // cameTooLate reports whether x is a refusal of a device that had been admitted earlier, on another computer.
 func (x *request) cameTooLate(g *dag.Graph) bool {
-	return x.isRefused() && departureOf(g, x.Device) == x.departure && g.AdmittedBefore(x.Device, x.written.UnixMilli())
+	return x.isRefused() && x.isSettled(g) && g.AdmittedBefore(x.Device, x.written.UnixMilli())
 }
 
 // isObsolete reports whether nothing follows from x any more.
