@@ -930,3 +930,66 @@ func TestWhatADeviceChangesAfterItsUnlinkingIsUndone(t *testing.T) {
 		}
 	})
 }
+
+func TestMessagesStayReadAfterTheRemovalOfTheComputerThatReadThem(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		desk.untilShown(bob.tell("read by the owner"))
+		time.Sleep(meetingTime)
+		desk.readAll()
+		time.Sleep(meetingTime)
+		switchOff(desk, bob)
+
+		laptop.workAlone(func() { laptop.succeeds(laptop.RemoveDevice(t.Context(), desk.NodeID())) })
+		switchOn(laptop, bob)
+		time.Sleep(meetingTime)
+		laptop.wantUnread(0)
+	})
+}
+
+func TestTentativeMessagesStayReadAfterTheRemovalOfTheComputerThatReadThem(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		var laptop *rig
+		_, ben, cai, _, _ := absentRoom(t, func(ben *rig) {
+			ben.until("five vote", func() bool { return len(ben.inner().View().Order.Voters) == 5 })
+			laptop = ben.linkNew("laptop")
+			laptop.stop()
+		})
+		switchOn(ben, cai)
+		ben.wantTentative(cai.tell("read by the owner"))
+		ben.readAll()
+		time.Sleep(meetingTime)
+		switchOff(ben, cai)
+
+		laptop.workAlone(func() { laptop.succeeds(laptop.RemoveDevice(t.Context(), ben.NodeID())) })
+		switchOn(laptop, cai)
+		time.Sleep(meetingTime)
+		laptop.wantUnread(0)
+	})
+}
+
+func TestMessagesThatAFinderReadsAfterTheRemovalStayUnread(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		laptop.workAlone(func() {
+			laptop.readAll()
+			laptop.succeeds(laptop.RemoveDevice(t.Context(), desk.NodeID()))
+		})
+		time.Sleep(time.Minute)
+		switchOn(desk, bob)
+		id := bob.tell("read by a finder")
+		desk.untilShown(id)
+		desk.readAll()
+		time.Sleep(meetingTime)
+		bob.untilReadBy(id, "Ana")
+		switchOff(desk)
+		switchOn(laptop)
+		time.Sleep(meetingTime)
+		laptop.wantUnread(1)
+	})
+}

@@ -108,6 +108,17 @@ func (g *Graph) EverWent(d ordering.DeviceKey) bool {
 	})
 }
 
+// WentAtMS returns the latest wall clock at which a device has left or was removed.
+func (g *Graph) WentAtMS(d ordering.DeviceKey) (wallMS int64, hasGone bool) {
+	for _, f := range g.members.of(g.members.all, d) {
+		if f.removes() || f.kind == ordering.KindLeave {
+			wallMS = max(wallMS, f.wallMS)
+			hasGone = true
+		}
+	}
+	return wallMS, hasGone
+}
+
 // RemovalID identifies the removal of a device. Concurrent entries that remove the same device share it.
 type RemovalID struct {
 	Device  ordering.DeviceKey

@@ -51,7 +51,7 @@ func (p *presence) load(ctx context.Context) error {
 	kept, err := p.Host.Store.Receipts(ctx, p.ID)
 	marks, marksErr := p.Host.Store.EntryMarks(ctx, p.ID)
 	g := p.state.core.Graph()
-	wasMember := func(d ordering.DeviceKey) bool { return g.IsMember(d) || g.EverWent(d) } // a message stays read
+	wasMember := func(r ordering.Receipt) bool { return g.IsMember(r.Device) || g.EverWent(r.Device) } // a message stays read
 	counts := p.receiptFilterFor(p.state.core.Order().FinalIndex, wasMember)
 	p.IsPhone = func(k roomview.ReaderKey) bool {
 		return p.lines.Phones.Find(k.Person) != nil && p.lines.Authors.Find(k.Device, k.Person) < 0
@@ -89,11 +89,29 @@ func (p *presence) admittedAt(d ordering.DeviceKey) uint64 {
 // author, and exceed neither the index final nor the graph. Otherwise a member could claim that messages not yet written
 // have been read. A receipt from the other side of a recovery (P11) is not valid, because its index means another message.
 func (p *presence) receiptFilter(final uint64) func(ordering.Receipt) bool {
-	return p.receiptFilterFor(final, p.state.core.Graph().IsMember)
+	return p.receiptFilterFor(final, p.isOfMember)
+}
+
+// isOfMember reports whether a mark's device is a member, or may have signed the mark before it left or was removed. Of an index
+// mark, only the date of its last line is known. A later mark may be a finder's, and must not make the owner miss messages.
+func (p *presence) isOfMember(r ordering.Receipt) bool {
+	g := p.state.core.Graph()
+	if g.IsMember(r.Device) {
+		return true
+	}
+	wentMS, hasGone := g.WentAtMS(r.Device)
+	switch {
+	case !hasGone:
+		return false
+	case r.IsEntryMark():
+		return r.Version <= uint64(max(wentMS, 0)) // see nextMarkVersion
+	}
+	last, isStored := p.finalRow(r.UpTo)
+	return isStored && last.WallMS <= wentMS
 }
 
 // receiptFilterFor is like receiptFilter, with the given test for membership.
-func (p *presence) receiptFilterFor(final uint64, isMember func(ordering.DeviceKey) bool) func(ordering.Receipt) bool {
+func (p *presence) receiptFilterFor(final uint64, isOfMember func(ordering.Receipt) bool) func(ordering.Receipt) bool {
 	return func(r ordering.Receipt) bool {
 		if r.Order != 0 && (r.UpTo > final || r.Order != p.orderTag(r.UpTo)) {
 			return false
@@ -109,7 +127,7 @@ func (p *presence) receiptFilterFor(final uint64, isMember func(ordering.DeviceK
 		if !known {
 			_, known = p.lines.Authors.NameOf(r.Device, r.Person)
 		}
-		return known && r.UpTo <= final && isMember(r.Device)
+		return known && r.UpTo <= final && isOfMember(r)
 	}
 }
 
@@ -118,18 +136,27 @@ func (p *presence) orderTag(index uint64) uint32 {
 	if tag, ok := p.orderTags[index]; ok {
 		return tag
 	}
-	rows, err := p.Host.Store.Finals(context.WithoutCancel(p.state.ctx), p.ID, index-1, 1)
-	if err != nil {
-		p.Log.Warn("could not read an order hash", "err", err)
-	}
-	if len(rows) == 0 || rows[0].Final.Index != index {
+	row, isStored := p.finalRow(index)
+	if !isStored {
 		return 0
 	}
 	if p.orderTags == nil || len(p.orderTags) == maxOrderTags {
 		p.orderTags = make(map[uint64]uint32)
 	}
-	p.orderTags[index] = ordering.OrderTag(rows[0].Final.OrderHash)
+	p.orderTags[index] = ordering.OrderTag(row.Final.OrderHash)
 	return p.orderTags[index]
+}
+
+// finalRow returns the line with a final index.
+func (p *presence) finalRow(index uint64) (row storage.Row, isStored bool) {
+	rows, err := p.Host.Store.Finals(context.WithoutCancel(p.state.ctx), p.ID, index-1, 1)
+	if err != nil {
+		p.Log.Warn("could not read a final line", "err", err)
+	}
+	if len(rows) == 0 || rows[0].Final.Index != index {
+		return row, false
+	}
+	return rows[0], true
 }
 
 // takeOwn records a receipt that this device has signed.
