@@ -260,6 +260,8 @@ type RoomState struct {
 
 	Offers string `toml:"offers,omitempty"` // space-separated IDs of the successors whose offers were dismissed
 
+	Conflicts string `toml:"conflicts,omitempty"` // digest of the warning about conflicts that was dismissed
+
 	AdvisedMailbox bool `toml:"advised_mailbox,omitempty"` // unused; earlier versions saved it
 
 	Reacted string `toml:"reacted,omitempty"` // space-separated IDs of the user's messages with unseen reactions

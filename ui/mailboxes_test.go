@@ -246,6 +246,30 @@ func TestBannerButtonRepairsAnOrderThatWaitsForARemovedMember(t *testing.T) {
 	s.WaitForCalls(n, "recover", "recover a")
 }
 
+func TestBannerAboutAConflictCanBeClosedUntilTheNextConflict(t *testing.T) {
+	s, n := withMailboxes(t)
+	warn := func(kinds ...chat.WarningKind) {
+		changeNode(n, func() {
+			n.State.Warnings = nil
+			for _, kind := range kinds {
+				n.State.Warnings = append(n.State.Warnings, chat.Warning{Kind: kind, RoomID: "a", Members: []string{"Tom"}})
+			}
+		})
+		s.Until("the warnings", func() bool { return len(s.win.shown.View.Warnings) == len(kinds) })
+	}
+	banner := s.win.room.Waiting
+	warn(chat.WarnReordered)
+	s.Until("the button", func() bool { return banner.Action.Visible() && banner.Action.Text == phrase.Close })
+	banner.Action.OnTapped()
+	changeNode(n, func() { n.State.Rooms[0].Name = "renamed" })
+	s.Until("the next snapshot", func() bool { return s.room("a").Name == "renamed" })
+	if banner.Root.Visible() {
+		t.Errorf("the banner reads %q", drawtest.WordsIn(banner.Root))
+	}
+	warn(chat.WarnReordered, chat.WarnStray)
+	s.Until("the banner", banner.Root.Visible)
+}
+
 func TestBannerButtonRecoversRoomsBlockedByPersonalMailbox(t *testing.T) {
 	lost := []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true, Votes: true}}
 	s, n := withMailboxes(t, lost...)

@@ -59,7 +59,7 @@ func restoreViewState(s *State) *viewState {
 		if r.Top != "" {
 			m.places[id] = present.Place{ID: r.Top, Bottom: r.Bottom}
 		}
-		if a := (dismissedAdvice{r.Advised, r.AdvisedClass, r.AdvisedCopy, r.Offers}); a != (dismissedAdvice{}) {
+		if a := (dismissedAdvice{r.Advised, r.AdvisedClass, r.AdvisedCopy, r.Offers, r.Conflicts}); a != (dismissedAdvice{}) {
 			m.dismissed[id] = a
 		}
 	}
@@ -136,6 +136,7 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 		r.AdvisedClass = a.class
 		r.AdvisedCopy = a.onlyCopy
 		r.Offers = a.offers
+		r.Conflicts = a.conflicts
 		s.Rooms[id] = r
 	}
 	s.Folders, s.SharedFolders = savedFolders(m.folders), savedFolders(m.shared.Folders)
@@ -210,6 +211,7 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 type dismissedAdvice struct {
 	admin, class, onlyCopy bool
 	offers                 string // see RoomState.Offers
+	conflicts              string // see RoomState.Conflicts
 }
 
 // adviceAfter is how many messages a small room has before its admin is asked to name a second one.

@@ -340,7 +340,10 @@ func (w *Window) show(s *present.Snapshot) {
 }
 
 // bannerAction returns the label and the action of the button on the warning bar. The action is nil if there is none.
-func (w *Window) bannerAction(room *chat.Room, members []chat.Member) (string, func()) {
+func (w *Window) bannerAction(room *chat.Room, members []chat.Member, trouble string) (string, func()) {
+	if dismiss := w.dismissConflicts(trouble, room); dismiss != nil {
+		return kit.Tr(phrase.Close), dismiss
+	}
 	if w.dialogs.mailboxes != nil {
 		if label, action := w.dialogs.mailboxes.Offer(room); action != nil {
 			return label, action
@@ -352,7 +355,7 @@ func (w *Window) bannerAction(room *chat.Room, members []chat.Member) (string, f
 // updateBars updates the bars above the messages, and lays out the room again if one of them changed.
 // trouble is the text of the warning bar.
 func (w *Window) updateBars(s *present.Snapshot, room *chat.Room, trouble string) {
-	changed := w.room.Waiting.SetAction(w.bannerAction(room, s.Members))
+	changed := w.room.Waiting.SetAction(w.bannerAction(room, s.Members, trouble))
 	changed = w.room.Internet.Set(roomtext.AsksInternet(&s.View, room)) || changed
 	changed = w.room.Claims.Set(room) || changed
 	changed = w.room.Waiting.Set(trouble) || changed
@@ -382,6 +385,7 @@ func (w *Window) updateAdvice(s *present.Snapshot, room *chat.Room, entered, tro
 // roomTexts returns the banner of the open room, and the reason why the user cannot write there.
 func (w *Window) roomTexts(room *chat.Room) (banner, whyClosed string) {
 	banner, whyClosed = roomtext.RoomTexts(kit.Lang(), &w.shown.View, room)
+	banner = w.withoutDismissedConflicts(banner, room)
 	switch {
 	case w.shown.Link.Differs == room.ID:
 		banner = kit.Tr(phrase.WaitDiffers)

@@ -156,6 +156,7 @@ const (
 	RecoverOldAbout     = "Do this only if the earlier installation will never run again. If it does run, no message is lost, but the order of some messages may change on it. Poll results may change too."
 	Split               = "The members do not all see the messages in the same order. That can happen after a backup was restored, or until a repair has reached everybody. If it lasts, whoever began the conversation can repair the order in its info, on the computer where they began it or on the one that has replaced it. If they have left, invite them back first."
 	RepairOrder         = "Repair the order"
+	RepairOrderBusy     = "Repairing the order…"
 	RepairOrderNeeds    = "The members do not all see the messages in the same order."
 	RepairOrderAbout    = "All members will adopt this computer’s message order. Some messages may change places for the others. Poll results may change too."
 	Present             = "online"

@@ -193,6 +193,11 @@ var conflictPhrases = map[chat.WarningKind]string{
 // conflictsOfAll lists the conflicts that every member is shown.
 var conflictsOfAll = []chat.WarningKind{chat.WarnStray, chat.WarnLateRefusal, chat.WarnLeftBehind, chat.WarnReordered}
 
+// Conflicts returns the lines of a room's banner that report conflicts between computers.
+func Conflicts(lang locale.Language, warnings []chat.Warning, r *chat.Room) string {
+	return strings.TrimPrefix(withConflicts(lang, "", warnings, r), "\n")
+}
+
 // withConflicts adds a line to the banner for each conflict between computers that affects the user, or that the user can resolve.
 func withConflicts(lang locale.Language, banner string, warnings []chat.Warning, r *chat.Room) string {
 	for _, w := range warnings {

@@ -105,6 +105,7 @@ func (d *Dialogs) askRecover(room chat.Room) {
 	about = kit.Tr(about, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)})
 	d.Confirm(kit.Tr(phrase.RepairOrder), about, kit.Tr(phrase.RepairOrder), func(s *kit.Sheet) {
 		s.Action.Disable()
+		s.Notice.Info(kit.Tr(phrase.RepairOrderBusy), kit.Tr(phrase.TakesLong))
 		d.Calls.Do(func(ctx context.Context) error { return d.Node.RecoverRoom(ctx, room.ID) }, s.Done)
 	})
 }
