@@ -316,6 +316,29 @@ func TestDisappearingMessageIsKeptWhileItsFileIsDownloading(t *testing.T) {
 	})
 }
 
+func TestDownloadDoesNotProlongAMessageFromBeforeANewcomerJoined(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const period = time.Minute
+	onVirtualNetwork(t, memnet.Quality{RoundTrip: 2 * time.Second}, func(t *testing.T, _ *memnet.Network) {
+		ana := party(t, "n1")[0]
+		ana.setsTimer(period)
+		id := ana.sends("video.bin", randomBytes(20<<20), "secret").ID
+		written := time.Now()
+		time.Sleep(time.Second)
+		bob := start(t, loopback(t, "n2"))
+		bob.join(ana.invite(chat.InviteOptions{}))
+		bob.untilShown(id)
+		time.Sleep(period - 10*time.Second - time.Since(written))
+		noError(t, bob.FetchFile(t.Context(), lobby, id))
+		time.Sleep(8 * time.Second)
+		bob.wantOnPage("secret")
+		bob.wantFile(id, chat.FileComing)
+		time.Sleep(5 * time.Second)
+		bob.wantOnPage()
+	})
+}
+
 func TestPhoneAddressAndTimerWarningSurviveTemporarilyWrongDate(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		ana := hosts(t, "n1")[0]

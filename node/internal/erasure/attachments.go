@@ -138,9 +138,9 @@ func (t *roomTimers) giveUpFile(ctx context.Context, id ordering.EntryID) error 
 }
 
 // extendForDownload restarts the timer of a message whose file is arriving, or arrived less than a period ago. It
-// reports whether it did.
+// reports whether it did. A message from before the device's admission counts from when it was written, whatever its file does.
 func (t *roomTimers) extendForDownload(m *message) bool {
-	if m.row.Line.File == nil {
+	if m.row.Line.File == nil || m.Predates {
 		return false
 	}
 	period := time.Duration(m.Seconds) * time.Second

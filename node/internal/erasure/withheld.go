@@ -110,6 +110,7 @@ func (t *roomTimers) judge(ctx context.Context, m *message) (verdict, error) {
 	// their devices get the message together, only the earliest shows it. Otherwise each would leave it to the others.
 	isAsked := t.view.Private() && !isOwn && !held.any(m.ID, t.isEarlierOwnDevice)
 	isNewcomer := m.Predates && predates && !isAsked
+	m.Predates = isNewcomer
 	isNew := !isNewcomer && !m.Reported
 	deleted, _ := m.deletions()
 	erased := m.row.Line.Readable && m.row.Line.Sender == "" && !deleted
