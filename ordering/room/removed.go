@@ -9,8 +9,8 @@ import (
 // adoptRemoved writes an empty entry if the graph has an entry of a former member that nothing links to. This replica
 // accepted that entry before it knew of the removal or the Leave, and the other members accept it only through such a link (H6).
 //
-// An Admit by a removed device needs a link even if it is final, or the admitted device links to it. A member that lacks the
-// Admit takes neither entries nor, if that device leads, the final order from that device.
+// A final entry needs a link too, because the other members may never take this replica's order (P11). An Admit by a removed
+// device needs one even if the admitted device links to it. A member that lacks the Admit takes no entries from that device.
 func (f *finality) adoptRemoved() {
 	isFetching := len(f.exchange.fetch.active) > 0 // the fetch may bring another member's link
 	if f.removedAdopted || isFetching || f.cfg.mutantOffersRemoved() {
@@ -26,8 +26,8 @@ func (f *finality) adoptRemoved() {
 // A Leave depends on all that its own instance wrote, but not on the entries that a restored device has lost.
 func (f *finality) needsLink(head ordering.Ref) bool {
 	author := head.Origin.Device
-	isFinal := head.Seq <= f.list.Emitted()[head.Origin] // the final order names it, which is as good as a link
-	if isFinal || f.graph.IsMember(author) {
+	isSpared := f.cfg.mutantFinalNeedsNoLink() && head.Seq <= f.list.Emitted()[head.Origin]
+	if isSpared || f.graph.IsMember(author) {
 		return false
 	}
 	_, removed := f.graph.Removal(author)
