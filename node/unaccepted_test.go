@@ -220,6 +220,54 @@ func TestGuestOfARemovedMemberGetsNoNewMessagesWhicheverNewsArrivesFirst(t *test
 	}
 }
 
+func TestGuestOfARemovedMemberStaysOutWhenThatMemberReturns(t *testing.T) {
+	t.Parallel()
+	for name, isGuestOn := range map[string]bool{"the guest is on": true, "the guest is off": false} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := allOff(t, "Ana", "Bob", "Dee")
+				ana, dee := nodes[0], nodes[2]
+				var secret string
+				ana.workAlone(func() {
+					ana.expel(dee)
+					secret = ana.say("secret").ID
+				})
+				switchOn(dee)
+				guest := start(t, loopback(t, "guest"))
+				guest.join(dee.invite(chat.InviteOptions{}))
+				switchOff(guest, dee)
+				if isGuestOn {
+					switchOn(guest, dee, ana)
+				} else {
+					switchOn(dee, ana)
+				}
+				time.Sleep(meetingTime)
+				dee.join(ana.invite(chat.InviteOptions{}))
+				dee.untilShown(secret)
+				if !isGuestOn {
+					switchOff(ana)
+					switchOn(guest)
+				}
+
+				time.Sleep(time.Minute)
+				if got := guest.history(); len(got) > 0 {
+					t.Fatalf("the guest reads %q", got[0].Text)
+				}
+				if reason := guest.state(lobby).Waiting.Reason; reason != chat.WaitUnaccepted {
+					t.Errorf("the guest waits for %q", reason)
+				}
+				dee.wantWarningInView(chat.WarnUninvited)
+
+				must(guest.JoinRoom(t.Context(), dee.invite(chat.InviteOptions{})))(t)
+				guest.untilShown(secret)
+				guest.untilState(lobby, chat.Joined)
+				dee.untilShown(guest.say("thanks").ID)
+			})
+		})
+	}
+}
+
 func TestGuestWithTheInviteOfARemovedMemberGetsNoNewMessages(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

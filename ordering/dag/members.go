@@ -221,6 +221,15 @@ func (g *Graph) Removal(d ordering.DeviceKey) (at ordering.Ref, removed bool) {
 	return g.members.list[list[len(list)-1]].ref(), true
 }
 
+// LastRemoval returns the newest entry that has removed d, also if d was readmitted since.
+func (g *Graph) LastRemoval(d ordering.DeviceKey) (at ordering.Ref, wasRemoved bool) {
+	list, _ := g.members.removals(g.members.all, d)
+	if len(list) == 0 {
+		return at, false
+	}
+	return g.members.list[list[len(list)-1]].ref(), true
+}
+
 // RemovedAt returns the Lamport timestamp of the newest removal of d, or 0 if d was never removed or was readmitted.
 func (g *Graph) RemovedAt(d ordering.DeviceKey) (ts uint64) {
 	list, out := g.members.removals(g.members.all, d)

@@ -58,10 +58,10 @@ func (g *Graph) AdmittedAfter(d ordering.DeviceKey, removal ordering.Ref) bool {
 
 // GuestsOfRemoved returns the members that came in only through a removed device, after its removal by the wall clocks, and
 // the members that came in only through those. The value is the removed device. A member that knew of the removal would
-// have refused them.
+// have refused them, so the return of the removed device does not let them in.
 func (g *Graph) GuestsOfRemoved() map[ordering.DeviceKey]ordering.DeviceKey {
 	m := &g.members
-	if !slices.ContainsFunc(m.known(), func(member Member) bool { return member.Removed }) {
+	if !slices.ContainsFunc(m.list, func(f fact) bool { return f.removes() }) {
 		return nil
 	}
 	guests := make(map[ordering.DeviceKey]ordering.DeviceKey)
@@ -104,7 +104,7 @@ func (m *membership) removedHost(admit int, guests map[ordering.DeviceKey]orderi
 		return isConcurrent && !removal.consented && removal.wallMS <= f.wallMS
 	}
 	for _, host := range m.hostsOf(f) {
-		if removals, isRemoved := m.removals(m.all, host); isRemoved && slices.ContainsFunc(removals, precedes) {
+		if removals, _ := m.removals(m.all, host); slices.ContainsFunc(removals, precedes) {
 			return host
 		}
 		removed = cmp.Or(removed, guests[host])

@@ -36,7 +36,7 @@ func (s *strangers) reject(peer, admitted ordering.DeviceKey, admission voucher)
 	}
 	g := s.state.core.Graph()
 	if admitter, isUninvited := g.GuestsOfRemoved()[peer]; isUninvited && admitted == peer {
-		removal, _ := g.Removal(admitter)
+		removal, _ := g.LastRemoval(admitter)
 		s.pushRemoval(removal, peer)
 		return
 	}
