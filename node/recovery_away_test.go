@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/memnet"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 )
@@ -367,4 +368,53 @@ func TestCreatorWhoIsAloneIsStillToldThatTheOrderNeedsARemovedVoter(t *testing.T
 			t.Errorf("the room waits: %+v", w)
 		}
 	})
+}
+
+func TestRemovedVoterThatReturnsTakesTheRecoveredOrder(t *testing.T) {
+	t.Parallel()
+	for _, rtt := range []time.Duration{0, 200 * time.Millisecond} {
+		t.Run(rtt.String(), func(t *testing.T) {
+			t.Parallel()
+			onVirtualNetwork(t, memnet.Quality{RoundTrip: rtt}, func(t *testing.T, _ *memnet.Network) {
+				ana, bob := anaWithBob(t)
+				switchOff(bob)
+				joins := func(name string) *rig {
+					r := start(t, loopback(t, name))
+					r.join(ana.invite(chat.InviteOptions{}))
+					time.Sleep(meetingTime)
+					return r
+				}
+				cid := joins("cid")
+				switchOff(cid)
+				dee := joins("dee")
+				time.Sleep(meetingTime)
+				switchOff(ana, dee) // the last one keeps the only vote
+				ana.workAlone(func() {
+					ana.expel(dee)
+					ana.sayMany("Porto", 20)
+					time.Sleep(time.Minute)
+					ana.succeeds(ana.RecoverRoom(t.Context(), lobby))
+				})
+				dee.workAlone(func() { dee.untilFinal(dee.tell("Faro")) })
+				meetBriefly(dee, cid)
+				meetBriefly(ana, bob)
+				meetBriefly(bob, cid)
+				meetBriefly(cid, dee)
+				switchOn(ana, bob)
+				link := ana.invite(chat.InviteOptions{})
+				time.Sleep(meetingTime)
+				switchOff(ana)
+				switchOn(dee)
+				must(dee.JoinRoom(t.Context(), link))(t)
+				time.Sleep(meetingTime)
+				switchOff(bob)
+				switchOn(ana)
+				time.Sleep(30 * time.Second)
+				want := ana.inner().View().Order.FinalIndex
+				if got := dee.inner().View().Order.FinalIndex; got != want {
+					t.Errorf("Dee has %d final lines, want %d; %v", got, want, dee.state(lobby).State)
+				}
+			})
+		})
+	}
 }

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/internal/locale/phrase"
@@ -23,6 +25,18 @@ func TestInviteInOnboardingRoomNameMovesToInviteField(t *testing.T) {
 	if o.Room.Entry.Text != "" || o.Invite.Link != link || o.Join.Disabled() || s.win.win.Canvas().Focused() != o.Join {
 		t.Errorf("the name is %q, the invite %q, the cursor in %T", o.Room.Entry.Text, o.Invite.Link, s.win.win.Canvas().Focused())
 	}
+}
+
+func TestQuitShortcutWorksInAFieldOfTheWelcomePage(t *testing.T) {
+	n := fakenode.New()
+	n.State.Username = "Ana"
+	s := newStage(t, n)
+	o := s.win.onboarding
+	s.Until("the room's step", o.Starting.Visible)
+	closed := false
+	s.win.win.SetOnClosed(func() { closed = true })
+	o.Room.Entry.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyQ, Modifier: kit.Ctrl})
+	s.Until("the window closes", func() bool { return closed })
 }
 
 func TestAnInviteInTheSheetOfANewConversationAsksWhetherToJoin(t *testing.T) {

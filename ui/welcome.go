@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/view/present"
 	"tertulia/node/invite"
+	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/welcome"
 )
 
@@ -51,6 +52,9 @@ func (w *Window) buildOnboarding() {
 		})
 	})
 	w.onboarding = o
+	for _, field := range []*kit.Entry{o.Name.Entry, o.Room.Entry, o.Invite.Entry} {
+		field.OnShortcut = w.shortcut
+	}
 	done := func(err error) {
 		o.SetBusy(false)
 		if err != nil {

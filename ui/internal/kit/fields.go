@@ -46,7 +46,10 @@ func keyCanvasOf(o fyne.CanvasObject) fyne.Canvas {
 }
 
 // Entry is a single-line text field.
-type Entry struct{ widget.Entry }
+type Entry struct {
+	widget.Entry
+	OnShortcut func(fyne.Shortcut) bool // gets every shortcut first, and reports whether it took it; may be nil
+}
 
 // NewEntry returns an empty field with hint as its placeholder.
 func NewEntry(hint string) *Entry {
@@ -82,6 +85,13 @@ func (e *Entry) TypedKey(k *fyne.KeyEvent) {
 		}
 	}
 	TypeKey(&e.Entry, k)
+}
+
+// TypedShortcut implements fyne.Shortcutable.
+func (e *Entry) TypedShortcut(s fyne.Shortcut) {
+	if e.OnShortcut == nil || !e.OnShortcut(s) {
+		e.Entry.TypedShortcut(s)
+	}
 }
 
 // TypeKey sends a key to a Fyne entry. Fyne moves and deletes by code point, so TypeKey repeats the key to
