@@ -23,10 +23,11 @@ type Offer struct {
 	By        string   // the Member.Title of the member who offers it, and who is the successor's creator
 	LeftOut   []string // the computers of the members who are not in the successor
 	Included  bool     // this node may follow
+	Relayed   bool     // By has only followed the offer, because this node does not know the device that has made it
 }
 
 func (o *Offer) equal(other *Offer) bool {
-	isSameOffer := o.Successor == other.Successor && o.By == other.By
+	isSameOffer := o.Successor == other.Successor && o.By == other.By && o.Relayed == other.Relayed
 	return isSameOffer && o.Included == other.Included && slices.Equal(o.LeftOut, other.LeftOut)
 }
 

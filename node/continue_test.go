@@ -197,7 +197,7 @@ func TestOfferOfANewComputerArrivesThroughAFollowerWhomTheFinderHasRemoved(t *te
 		switchOff(finder)
 
 		switchOn(bob)
-		if offer := cid.untilOffers(1)[0]; offer.By != "Bob" || !offer.Included {
+		if offer := cid.untilOffers(1)[0]; offer.By != "Bob" || !offer.Included || !offer.Relayed {
 			t.Errorf("the offer is %+v", offer)
 		}
 		cid.follows()

@@ -10,11 +10,17 @@ var ErrTooOld = chat.Errorf(chat.CodeInvalid, "This node is too old to do that."
 	WithHint("Update Tertulia on the node's computer.")
 
 func offer(o chat.Offer) *pb.Offer {
-	return &pb.Offer{Successor: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included}
+	return &pb.Offer{Successor: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included, Relayed: o.Relayed}
 }
 
 func chatOffer(o *pb.Offer) chat.Offer {
-	return chat.Offer{Successor: o.GetSuccessor(), By: o.GetBy(), LeftOut: o.GetLeftOut(), Included: o.GetIncluded()}
+	return chat.Offer{
+		Successor: o.GetSuccessor(),
+		By:        o.GetBy(),
+		LeftOut:   o.GetLeftOut(),
+		Included:  o.GetIncluded(),
+		Relayed:   o.GetRelayed(),
+	}
 }
 
 // Workspace converts w to its message.

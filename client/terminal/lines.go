@@ -273,6 +273,7 @@ type OfferLine struct {
 	By       string   `json:"by"`
 	LeftOut  []string `json:"left_out,omitempty"`
 	Included bool     `json:"included"`
+	Relayed  bool     `json:"relayed,omitempty"`
 }
 
 // RoomLines returns rooms as JSON values.
@@ -300,7 +301,7 @@ func RoomLines(rs []chat.Room) []RoomLine {
 			Continues:        r.Continues,
 		}
 		for _, o := range r.Offers {
-			offer := OfferLine{RoomID: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included}
+			offer := OfferLine{RoomID: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included, Relayed: o.Relayed}
 			lines[i].Offers = append(lines[i].Offers, offer)
 		}
 		if r.State != chat.Archived {

@@ -8,13 +8,18 @@ import (
 
 // Offer says who offers to continue a room, and who is left out.
 func Offer(o *chat.Offer) string {
-	switch {
-	case !o.Included:
+	if !o.Included {
 		return o.By + " continues the room in a new one, without this computer."
-	case len(o.LeftOut) == 0:
-		return o.By + " offers to continue the room in a new one, with all members."
 	}
-	return o.By + " offers to continue the room in a new one, without " + List(o.LeftOut) + "."
+	who := "with all members."
+	if len(o.LeftOut) > 0 {
+		who = "without " + List(o.LeftOut) + "."
+	}
+	if o.Relayed {
+		return o.By + " has followed an offer to continue the room in a new one, " + who +
+			" The offer is from a computer that this one does not know yet."
+	}
+	return o.By + " offers to continue the room in a new one, " + who
 }
 
 // WithoutCreator is the advice for a repair that only the creator's computer can make. It starts with a space.

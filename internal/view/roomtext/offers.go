@@ -13,6 +13,10 @@ func OfferText(lang locale.Language, o *chat.Offer) string {
 	switch {
 	case !o.Included:
 		text = phrase.OfferExcludes
+	case o.Relayed && len(o.LeftOut) == 0:
+		text = phrase.RelayedToAll
+	case o.Relayed:
+		text = phrase.RelayedWithout
 	case len(o.LeftOut) == 0:
 		text = phrase.OfferToAll
 	}

@@ -157,6 +157,7 @@ func (v *View) OpenOffers() (open []chat.Offer) {
 		open = append(open, chat.Offer{
 			Successor: o.Successor.String(),
 			By:        v.TitleOf(by),
+			Relayed:   by != o.By,
 			LeftOut:   v.computersMissingFrom(o.Kept),
 			Included:  slices.Contains(o.Kept, v.Origin.Device),
 		})
