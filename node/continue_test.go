@@ -207,6 +207,42 @@ func TestOfferOfANewComputerArrivesThroughAFollowerWhomTheFinderHasRemoved(t *te
 	})
 }
 
+func TestOfferReachesAMemberWhomTheFinderHasRemovedThroughAComputerThatItDoesNotKnow(t *testing.T) {
+	t.Parallel()
+	for name, knowsOfRemoval := range map[string]bool{"unaware of the removal": false, "aware of the removal": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := allOff(t, "Ana", "Bob", "Cid")
+				finder, bob, cid := nodes[0], nodes[1], nodes[2]
+				cid.workAlone(func() { cid.tell("from the boat") })
+				switchOn(bob)
+				laptop := bob.linkNew("laptop")
+				time.Sleep(meetingTime)
+				switchOff(bob, laptop)
+				laptop.workAlone(func() {
+					laptop.continues(finder.NodeID())
+					laptop.tell("the door code")
+				})
+				finder.workAlone(func() { finder.expel(cid) })
+				meetBriefly(finder, bob)
+				meetBriefly(bob, laptop)
+				if knowsOfRemoval {
+					meetBriefly(finder, cid)
+				}
+
+				switchOn(laptop, cid)
+				if offer := cid.untilOffers(1)[0]; !strings.HasPrefix(offer.By, "Bob") || offer.Relayed {
+					t.Errorf("the offer is %+v", offer)
+				}
+				cid.follows()
+				cid.untilSays("from the boat", "the door code")
+				laptop.untilSays("from the boat", "the door code")
+			})
+		})
+	}
+}
+
 func TestFollowerWhomTheFinderHasRemovedGetsTheLastMessagesOfTheOldRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

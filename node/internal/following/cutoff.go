@@ -28,6 +28,8 @@ func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, 
 type fetchFrom struct {
 	session uint64
 	origin  ordering.Origin
+	// hasJoined is set once the follower has written in the successor. Before that, it may not know whom to serve.
+	hasJoined bool
 }
 
 // fetchIfCutOff fetches old from each connected follower, once per connection, if that follower or this device is cut off from it.
@@ -35,7 +37,8 @@ func (f *Follower) fetchIfCutOff(ctx context.Context, old, successor *replica.Ro
 	for _, follower := range successor.View().Order.Replicas {
 		d := follower.Origin.Device
 		at := deviceIn{successor.ID, d}
-		fetch := fetchFrom{f.host.Connections.SessionOf(d), follower.Origin}
+		_, hasJoined := successor.View().Authors.Owner(d)
+		fetch := fetchFrom{f.host.Connections.SessionOf(d), follower.Origin, hasJoined}
 		if fetch.session == 0 || f.fetched[at] == fetch {
 			continue
 		}
@@ -45,7 +48,7 @@ func (f *Follower) fetchIfCutOff(ctx context.Context, old, successor *replica.Ro
 		}
 		f.fetched[at] = fetch
 		f.host.Go(func(ctx context.Context) {
-			if err := old.FetchFromFollower(ctx, follower.Origin); err != nil {
+			if err := old.FetchFromFollower(ctx, d); err != nil {
 				old.Log.Debug("the fetch from a follower ended early", "peer", f.rooms.NameOf(d), "err", err)
 			}
 		})

@@ -26,7 +26,11 @@ func (f *Follower) passOfferOn(old, successor *replica.Room) {
 		}
 		f.informed[at] = peer.Session
 		f.host.Go(func(ctx context.Context) {
-			if _, err := f.host.Net.Mail(ctx, d, replica.OfferRequest(old.ID, offer)); err != nil {
+			var introduction []ordering.Run
+			if IsCutOff(ctx, f.rooms, old, d) {
+				_, introduction = old.Introduction(ctx)
+			}
+			if _, err := f.host.Net.Mail(ctx, d, replica.OfferRequest(old.ID, offer, introduction...)); err != nil {
 				old.Log.Debug("could not pass the offer on", "peer", f.rooms.NameOf(d), "err", err)
 			}
 		})

@@ -32,29 +32,20 @@ func (r *Room) WasRemovedByLeftBehind(ctx context.Context, d ordering.DeviceKey)
 }
 
 // FetchFromFollower fetches the entries that a follower has and this device lacks, and then their room keys.
-func (r *Room) FetchFromFollower(ctx context.Context, follower ordering.Origin) error {
-	d := follower.Device
-	unknown := []ordering.Origin{follower}
+func (r *Room) FetchFromFollower(ctx context.Context, d ordering.DeviceKey) error {
 	var asked ordering.Vector
 	for range maxFollowerFetches {
 		have, err := Inspect(ctx, r, func(c *core.Core) ordering.Vector { return c.Graph().Have().Clone() })
 		if err != nil {
 			return err
 		}
-		for _, o := range unknown {
-			if _, hasArrived := have[o]; !hasArrived {
-				have[o] = 0
-			}
-		}
 		if maps.Equal(have, asked) {
 			break
 		}
 		asked = have
-		more, err := r.fetchAfter(ctx, d, have)
-		if err != nil {
+		if err := r.fetchAfter(ctx, d, have); err != nil {
 			return err
 		}
-		unknown = append(unknown, more...)
 	}
 	return r.calls.post(ctx, func() {
 		ids := slices.Collect(maps.Keys(r.lines.Wanted))
@@ -62,25 +53,18 @@ func (r *Room) FetchFromFollower(ctx context.Context, follower ordering.Origin) 
 	})
 }
 
-// fetchAfter passes the runs that d has beyond have to the core. It returns the chains that they depend on and that have lacks.
-func (r *Room) fetchAfter(ctx context.Context, d ordering.DeviceKey, have ordering.Vector) (unknown []ordering.Origin, err error) {
-	req := wire.FetchRequest{Room: r.ID}
+// fetchAfter passes the runs that d has beyond have to the core.
+func (r *Room) fetchAfter(ctx context.Context, d ordering.DeviceKey, have ordering.Vector) error {
+	req := wire.FetchRequest{Room: r.ID, OtherChains: true}
 	for origin, seq := range have {
 		req.Wants = append(req.Wants, ordering.Want{Origin: origin, After: seq})
 	}
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	_, err = r.Host.Net.Fetch(ctx, d, req, func(run ordering.Run) error {
+	_, err := r.Host.Net.Fetch(ctx, d, req, func(run ordering.Run) error {
 		v, err := r.transfers.verify(run)
 		if err != nil {
 			return err
-		}
-		for _, e := range run.Entries {
-			for _, dep := range e.Deps {
-				if _, isKnown := have[dep.Origin]; !isKnown && !slices.Contains(unknown, dep.Origin) {
-					unknown = append(unknown, dep.Origin)
-				}
-			}
 		}
 		return r.calls.do(ctx, func() error {
 			if !r.broken {
@@ -89,5 +73,5 @@ func (r *Room) fetchAfter(ctx context.Context, d ordering.DeviceKey, have orderi
 			return nil
 		})
 	})
-	return unknown, err
+	return err
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
+	"errors"
 	"maps"
 	"slices"
 
@@ -19,12 +20,20 @@ import (
 // OfferCall is the name of the request by which a follower passes an offer on.
 const OfferCall = "offer"
 
-// OfferRequest returns the OfferCall for an offer to continue a room.
-func OfferRequest(room ordering.RoomID, o *roomview.Offer) wire.MailRequest {
-	return wire.MailRequest{Call: OfferCall, Room: room, Data: slices.Concat(o.By[:], []byte(o.Text))}
+// OfferRequest returns the OfferCall for an offer to continue a room. A follower adds its introduction for a device that
+// may not know it, and with which it does not share the room.
+func OfferRequest(room ordering.RoomID, o *roomview.Offer, introduction ...ordering.Run) wire.MailRequest {
+	var out ordering.Encoder
+	out.U16(uint16(len(introduction)))
+	for _, run := range introduction {
+		out.Run(run)
+	}
+	out.Raw(o.By[:])
+	out.Raw([]byte(o.Text))
+	return wire.MailRequest{Call: OfferCall, Room: room, Data: out.B}
 }
 
-// parsePassedOffer reads a value of host.SettingPassedOffer: the key of the follower, and the data of its OfferCall.
+// parsePassedOffer reads a value of host.SettingPassedOffer: the key of the follower, the key of the author, and the text.
 func parsePassedOffer(stored []byte, room ordering.RoomID) (roomview.Offer, bool) {
 	in := ordering.Decoder{B: stored}
 	follower := in.Device()
@@ -52,19 +61,41 @@ func (ls *lines) passedOffers(ctx context.Context) (offers []roomview.Offer, err
 }
 
 // TakePassedOffer stores the offer in the data of an OfferCall by follower, unless the room has that offer or a later one by
-// its author.
+// its author. If only its introduction shows that the follower is a member, the room first fetches its entries in the background.
 func (r *Room) TakePassedOffer(ctx context.Context, follower ordering.DeviceKey, data []byte) error {
-	stored := slices.Concat(follower[:], data)
+	in := ordering.Decoder{B: data}
+	var introduction []ordering.Run
+	for range in.Count(0, MaxShown) {
+		introduction = append(introduction, in.Run())
+	}
+	stored := slices.Concat(follower[:], in.B)
 	o, ok := parsePassedOffer(stored, r.ID)
-	isKnown := func(other roomview.Offer) bool { return other.By == o.By && other.WallMS >= o.WallMS }
-	if !ok || slices.ContainsFunc(r.View().Offers, isKnown) {
+	if in.Err != nil || !ok {
 		return nil
 	}
+	isIntroduced, err := ask(ctx, r.calls, func() bool { return r.isIntroduced(&o, introduction) })
+	if err != nil {
+		return err
+	}
+	if !isIntroduced {
+		return r.storePassedOffer(ctx, &o, stored)
+	}
+	r.Host.Go(func(ctx context.Context) {
+		err := errors.Join(r.FetchFromFollower(ctx, follower), r.storePassedOffer(ctx, &o, stored))
+		if err != nil {
+			r.Log.Debug("could not take the offer of a follower", "peer", r.Siblings.NameOf(follower), "err", err)
+		}
+	})
+	return nil
+}
+
+func (r *Room) storePassedOffer(ctx context.Context, o *roomview.Offer, stored []byte) error {
 	return r.calls.do(ctx, func() error {
-		if !r.mayPassOn(&o) {
+		isKnown := func(other roomview.Offer) bool { return other.By == o.By && other.WallMS >= o.WallMS }
+		if slices.ContainsFunc(r.View().Offers, isKnown) || !r.mayPassOn(o, o.Via) {
 			return nil
 		}
-		if err := r.Host.Store.Put(ctx, r.lines.passedOffersPrefix()+hex.EncodeToString(follower[:]), stored); err != nil {
+		if err := r.Host.Store.Put(ctx, r.lines.passedOffersPrefix()+hex.EncodeToString(o.Via[:]), stored); err != nil {
 			return err
 		}
 		if err := r.lines.loadOffers(ctx); err != nil {
@@ -74,14 +105,36 @@ func (r *Room) TakePassedOffer(ctx context.Context, follower ordering.DeviceKey,
 	})
 }
 
-// mayPassOn reports whether the follower that has sent o is a member, or was removed by a device that o leaves behind.
-func (r *Room) mayPassOn(o *roomview.Offer) bool {
+// isIntroduced reports whether the follower that has sent o is unknown, and unverified Admit entries lead to it from a device
+// that may pass o on.
+func (r *Room) isIntroduced(o *roomview.Offer, introduction []ordering.Run) bool {
 	g := r.core.Graph()
-	if r.View().HasLeftBehind(o.Via) {
+	isUnknown := func(d ordering.DeviceKey) bool { return !g.IsMember(d) && !g.EverWent(d) }
+	if !isUnknown(o.Via) {
 		return false
 	}
-	removal, isRemoved := g.Removal(o.Via)
-	_, isUnlinked := g.UnlinkedAtMS(o.Via)
+	var admitted []ordering.DeviceKey
+	for _, run := range introduction {
+		if _, err := ordering.VerifyRun(run); err != nil || !r.mayBeIntroduction(run) {
+			return false
+		}
+		d, admits := run.First().Includes()
+		by := run.Origin().Device
+		if admits && isUnknown(d) && (r.mayPassOn(o, by) || slices.Contains(admitted, by)) {
+			admitted = append(admitted, d)
+		}
+	}
+	return slices.Contains(admitted, o.Via)
+}
+
+// mayPassOn reports whether d is a member, or was removed by a device that o leaves behind.
+func (r *Room) mayPassOn(o *roomview.Offer, d ordering.DeviceKey) bool {
+	g := r.core.Graph()
+	if r.View().HasLeftBehind(d) {
+		return false
+	}
+	removal, isRemoved := g.Removal(d)
+	_, isUnlinked := g.UnlinkedAtMS(d)
 	isRemovedByFinder := isRemoved && !isUnlinked && slices.Contains(o.Without, removal.Origin.Device)
-	return g.IsMember(o.Via) || isRemovedByFinder
+	return g.IsMember(d) || isRemovedByFinder
 }
