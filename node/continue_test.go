@@ -11,6 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/earlier"
+	"tertulia/internal/testing/memnet"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
@@ -238,6 +239,33 @@ func TestOfferReachesAMemberWhomTheFinderHasRemovedThroughAComputerThatItDoesNot
 				cid.follows()
 				cid.untilSays("from the boat", "the door code")
 				laptop.untilSays("from the boat", "the door code")
+			})
+		})
+	}
+}
+
+func TestFollowerWhomTheFinderHasRemovedGetsTheLastMessagesOfAMemberWhoFollowsLater(t *testing.T) {
+	t.Parallel()
+	for _, rtt := range []time.Duration{0, 200 * time.Millisecond} {
+		t.Run(rtt.String(), func(t *testing.T) {
+			t.Parallel()
+			onVirtualNetwork(t, memnet.Quality{RoundTrip: rtt}, func(t *testing.T, _ *memnet.Network) {
+				nodes := allOff(t, "Ana", "Bob", "Cid")
+				finder, bob, cid := nodes[0], nodes[1], nodes[2]
+				cid.workAlone(func() { cid.tell("from the boat") })
+				replacement := start(t, loopback(t, "replacement"))
+				switchOn(bob)
+				replacement.join(bob.invite(chat.InviteOptions{}))
+				replacement.continues(finder.NodeID())
+				bob.follows()
+				switchOff(bob, replacement)
+				finder.workAlone(func() { finder.expel(bob) })
+				meetBriefly(finder, cid)
+
+				switchOn(bob, cid)
+				time.Sleep(meetingTime)
+				cid.follows()
+				bob.untilSays("from the boat")
 			})
 		})
 	}
