@@ -106,7 +106,7 @@ func warnUndelivered(env command.Env, view *chat.View, id string) {
 		env.Tell(fmt.Sprintf("Your request has not reached %s yet.", room.Name),
 			"Leaving withdraws it, and your messages in it will not arrive.")
 	case ok && room.UndeliveredFiles > 0:
-		env.Tell(fmt.Sprintf("Nobody has received a file that you sent in %s yet.", room.Name),
+		env.Tell(fmt.Sprintf("No other member of %s has a file that you sent.", room.Name),
 			"This node passes the file on the next time that it is online together with a member.")
 	case ok && (room.UndeliveredChange || !room.Last.Kind.Said()):
 		env.Tell(fmt.Sprintf("Nobody has received your last change in %s yet.", room.Name),

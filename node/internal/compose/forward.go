@@ -41,7 +41,7 @@ func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payl
 	case m.File != nil && m.File.State != chat.FileHere: // the target room can fetch the file only from this node
 		s.cache.Fetch(r, row.ID.Origin.Device, row.Line.File)
 		return chat.Errorf(chat.CodeNotFound, "%s is not on this computer yet.", m.File.Name).
-			WithHint("The file is being downloaded. Forward it when the download is complete.")
+			WithHint("The file is downloaded as soon as a computer that has it is online. Forward it after that.")
 	case m.File != nil:
 		s.cache.Retain(files.ID(row.Line.File.ID))
 		p.File = new(*s.history.FileOf(ctx, r, &row))
