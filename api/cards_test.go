@@ -73,7 +73,7 @@ func TestCardsAndMovesSurviveTheAPIRoundTrip(t *testing.T) {
 	}
 	n := &cardNode{Node: apitest.New(), card: chat.Card{
 		ID: "c", RoomID: "r", CardSpec: spec, Author: kim, Time: apitest.Start, Unofficial: true, Voted: 1, Quiz: true, Closed: true, ClosedBy: kim, State: chat.Final, Index: 9,
-		Chair: true, Barred: true, Late: true, LateVoters: 2, OwnVote: "n1/7", Listed: 4, Missing: []chat.Person{kim}, Verdict: chat.Carried, Seconds: 60, ClosedAt: apitest.Start,
+		Chair: true, Barred: true, Late: true, LateVoters: 2, LeftBehindVoters: 1, OwnVote: "n1/7", Listed: 4, Missing: []chat.Person{kim}, Verdict: chat.Carried, Seconds: 60, ClosedAt: apitest.Start,
 		Items: []chat.CardItem{{
 			ID: "1", Text: "a", By: kim, Time: apitest.Start, Count: 1, People: []chat.Person{kim}, Chosen: true, Own: true, Now: true, Done: true,
 			Weight: 7, Number: 2, Parent: "p", Card: "v", Verdict: chat.Voided, Point: chat.PointMotion, Note: "n", Mover: "Ana", Seconder: "Bo", Seats: 3, Proposed: true,

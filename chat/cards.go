@@ -219,6 +219,9 @@ type Card struct {
 
 	OwnVote    string // the message ID of the viewer's last vote that had an effect, or ""
 	LateVoters int    // the people who voted after the close, or whose votes arrived after it
+	// LeftBehindVoters counts the people with a vote that is ignored, because it came from a computer that the group has left
+	// behind, and whoever offered to go on did not have it.
+	LeftBehindVoters int
 
 	Listed  int      // number of eligible voters in a decision
 	Missing []Person // eligible voters who have not voted, at most MaxNamed

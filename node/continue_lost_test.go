@@ -42,8 +42,8 @@ func TestLostComputerChangesNothingForAMemberWhoFollowsLater(t *testing.T) {
 			if m := r.withText("send me the door code"); !m.LeftBehind {
 				t.Errorf("%s does not mark %+v", r.NodeID(), m)
 			}
-			if c := r.cardsOf(chat.CardQuery{IDs: []string{earlier.ID(poll, old)}})[0]; c.Voted != 0 {
-				t.Errorf("%s counts the vote: %+v", r.NodeID(), c)
+			if c := r.cardsOf(chat.CardQuery{IDs: []string{earlier.ID(poll, old)}})[0]; c.Voted != 0 || c.LeftBehindVoters != 1 {
+				t.Errorf("%s counts the vote, or does not say that it is ignored: %+v", r.NodeID(), c)
 			}
 		}
 	})

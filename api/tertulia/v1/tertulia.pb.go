@@ -15184,6 +15184,8 @@ type Card struct {
 	Late bool `protobuf:"varint,15,opt,name=late,proto3" json:"late,omitempty"`
 	// The number of people whose votes were ordered after the close, and do not count.
 	LateVoters int64 `protobuf:"varint,32,opt,name=late_voters,json=lateVoters,proto3" json:"late_voters,omitempty"`
+	// The number of people with a vote that is ignored, because it came from a computer that the group has left behind.
+	LeftBehindVoters int64 `protobuf:"varint,35,opt,name=left_behind_voters,json=leftBehindVoters,proto3" json:"left_behind_voters,omitempty"`
 	// The message id of the reader's last vote that had an effect.
 	OwnVote string `protobuf:"bytes,33,opt,name=own_vote,json=ownVote,proto3" json:"own_vote,omitempty"`
 	// The number of eligible voters in a decision (listed), and those who have not voted (missing).
@@ -15382,6 +15384,13 @@ func (x *Card) GetLate() bool {
 func (x *Card) GetLateVoters() int64 {
 	if x != nil {
 		return x.LateVoters
+	}
+	return 0
+}
+
+func (x *Card) GetLeftBehindVoters() int64 {
+	if x != nil {
+		return x.LeftBehindVoters
 	}
 	return 0
 }
@@ -18323,7 +18332,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bseconder\x18\f \x01(\tR\bseconder\x12\x14\n" +
 	"\x05seats\x18\r \x01(\x03R\x05seats\x12\x1a\n" +
 	"\bmajority\x18\x0e \x01(\tR\bmajority\x12\x18\n" +
-	"\areplace\x18\x0f \x01(\bR\areplace\"\xe6\a\n" +
+	"\areplace\x18\x0f \x01(\bR\areplace\"\x94\b\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -18350,7 +18359,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06barred\x18\x0e \x01(\bR\x06barred\x12\x12\n" +
 	"\x04late\x18\x0f \x01(\bR\x04late\x12\x1f\n" +
 	"\vlate_voters\x18  \x01(\x03R\n" +
-	"lateVoters\x12\x19\n" +
+	"lateVoters\x12,\n" +
+	"\x12left_behind_voters\x18# \x01(\x03R\x10leftBehindVoters\x12\x19\n" +
 	"\bown_vote\x18! \x01(\tR\aownVote\x12\x16\n" +
 	"\x06listed\x18\x10 \x01(\x03R\x06listed\x12-\n" +
 	"\amissing\x18\x11 \x03(\v2\x13.tertulia.v1.PersonR\amissing\x12\x18\n" +

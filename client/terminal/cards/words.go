@@ -38,6 +38,9 @@ func Head(c *chat.Card, name string) string {
 	case c.LateVoters > 0:
 		line += fmt.Sprintf(" · %d more came too late to count", c.LateVoters)
 	}
+	if c.LeftBehindVoters > 0 {
+		line += fmt.Sprintf(" · %d from a computer that was left behind not counted", c.LeftBehindVoters)
+	}
 	return line
 }
 

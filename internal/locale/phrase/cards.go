@@ -52,6 +52,7 @@ const (
 	CardLateAtDeadline       = "Your last vote does not count. The computer that closed the vote after its deadline had not received it, and the final order has it after the close."
 	CardMaybeLate            = "Your last vote is not counted so far. The final result will show whether it came before voting closed."
 	CardMaybeLateVoters      = "Votes that are not counted so far, because they may have come after voting closed: {{.Count}}"
+	CardLeftBehindVoters     = "Votes that are not counted, because they came from a computer that the group has left behind: {{.Count}}"
 	CardLateVoters           = "{{.Name}} closed the vote before all votes had arrived. Votes that the final order has after the close, and that do not count: {{.Count}}"
 	CardLateVotersAtDeadline = "The vote was closed after its deadline, before all votes had arrived. Votes that the final order has after the close, and that do not count: {{.Count}}"
 	CardLateBallots          = "At least one of the ballots that you sent arrived after voting closed, and does not count. Those that arrived in time still count."

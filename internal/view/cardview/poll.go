@@ -209,7 +209,8 @@ func drawUnofficial(v *View, c *chat.Card, r Reader) {
 	}
 }
 
-// addLateVotes says which votes came after the close. Until the result is final, such a vote may still get an earlier position.
+// addLateVotes says which votes came after the close, or from a computer that was left behind.
+// Until the result is final, such a vote may still get an earlier position.
 // The final text names the closer, because another chair may have closed the vote too, with more votes.
 func (r Reader) addLateVotes(v *View, c *chat.Card) {
 	args := locale.Args{"Count": r.number(c.LateVoters), "Name": nameOf(&c.ClosedBy)}
@@ -228,6 +229,9 @@ func (r Reader) addLateVotes(v *View, c *chat.Card) {
 		v.Notes = append(v.Notes, r.tr(phrase.CardMaybeLateVoters, args))
 	case c.LateVoters > 0:
 		v.Notes = append(v.Notes, r.tr(lateVoters, args))
+	}
+	if c.LeftBehindVoters > 0 {
+		v.Notes = append(v.Notes, r.tr(phrase.CardLeftBehindVoters, locale.Args{"Count": r.number(c.LeftBehindVoters)}))
 	}
 	v.Late = c.Late && v.Final
 }

@@ -41,5 +41,6 @@ func (b *board) isOfficial(r *replica.Room) bool { return b.byAdmin && isAtHome(
 func (b *board) show(r *replica.Room, to card.Reader) chat.Card {
 	c, _ := b.Show(to)
 	c.RoomID, c.Unofficial = r.ID.String(), !b.isOfficial(r)
+	c.LeftBehindVoters = len(b.disowned)
 	return c
 }

@@ -52,6 +52,8 @@ type board struct {
 	closer  ordering.DeviceKey // the device that wrote the closing move
 	// devices has the device of each person's last move.
 	devices map[ordering.PersonKey]ordering.DeviceKey
+	// disowned has the people whose votes are ignored because they came from a device that was left behind.
+	disowned []ordering.PersonKey
 
 	byAdmin, byAdminKnown bool // see [board.loadByAdmin]
 }
@@ -134,6 +136,7 @@ func (t *roomCards) read(ctx context.Context, b *board) error {
 		}
 		final = final && row.Index > 0
 		if t.room.View().IsAfterLeavingBehind(row) {
+			b.noteDisowned(row)
 			continue
 		}
 		if err := t.play(ctx, b, row, final); err != nil {
@@ -144,6 +147,13 @@ func (t *roomCards) read(ctx context.Context, b *board) error {
 		}
 	}
 	return nil
+}
+
+// noteDisowned records the author of an ignored move, if the move is a vote.
+func (b *board) noteDisowned(row *storage.Row) {
+	if card.Decode(row.Line.Text).Do == chat.DoVote && !slices.Contains(b.disowned, row.ClientKey) {
+		b.disowned = append(b.disowned, row.ClientKey)
+	}
 }
 
 // play applies a stored move to b. A move that has no effect is not an error.
