@@ -271,6 +271,33 @@ func TestFollowerWhomTheFinderHasRemovedGetsTheLastMessagesOfAMemberWhoFollowsLa
 	}
 }
 
+func TestFollowerWhomTheFinderHasRemovedGetsAndServesTheFilesOfTheOldRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		finder, bob, cid := nodes[0], nodes[1], nodes[2]
+		var ofBob, ofCid string
+		bob.workAlone(func() {
+			fetchesOnRequest(bob)
+			ofBob = earlier.ID(bob.sends("rent.bin", []byte("rent"), "").ID, bob.state(lobby).ID)
+			bob.continues("Ana")
+		})
+		cid.workAlone(func() {
+			fetchesOnRequest(cid)
+			ofCid = earlier.ID(cid.sends("plan.bin", []byte("plan"), "").ID, cid.state(lobby).ID)
+		})
+		finder.workAlone(func() { finder.expel(bob) })
+		meetBriefly(finder, cid)
+
+		switchOn(bob, cid)
+		time.Sleep(meetingTime)
+		cid.follows()
+		time.Sleep(meetingTime)
+		cid.receives(ofBob, []byte("rent"))
+		bob.receives(ofCid, []byte("plan"))
+	})
+}
+
 func TestFollowerWhomTheFinderHasRemovedGetsTheLastMessagesOfTheOldRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -424,11 +424,14 @@ func (n handler) ServeKeys(ctx context.Context, d ordering.DeviceKey, req wire.K
 }
 
 func (n handler) ServeFile(
-	_ context.Context,
+	ctx context.Context,
 	d ordering.DeviceKey,
 	req wire.FileRequest,
 	send func(wire.Frame) error,
 ) error {
+	if r := n.rooms.Room(req.Room); r != nil && following.IsCutOff(ctx, n.rooms, r, d) {
+		return n.cache.Serve(r, d, req, send)
+	}
 	if r := n.roomFor(d, req.Room); r != nil {
 		return n.cache.Serve(r, d, req, send)
 	}

@@ -105,8 +105,9 @@ func (c *Cache) OnPeersChanged(r *replica.Room) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	isAffected := func(cl claim) bool { return cl.room.ID == r.ID || slices.Contains(cl.room.View().Followed, r.ID) }
 	for _, x := range c.fetches {
-		if slices.ContainsFunc(x.claims, func(cl claim) bool { return cl.room.ID == r.ID }) {
+		if slices.ContainsFunc(x.claims, isAffected) {
 			x.again.Wake()
 		}
 	}

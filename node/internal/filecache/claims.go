@@ -19,7 +19,28 @@ type claim struct {
 
 func (cl claim) open() bool { return !cl.failed }
 
-func (cl claim) hasPeers() bool { return len(cl.room.View().FileSources(cl.author)) > 0 }
+// hasPeers reports whether a connected device can be asked for the file of a claim.
+func (c *Cache) hasPeers(cl claim) bool {
+	return len(cl.room.View().FileSources(cl.author))+len(c.followersOf(cl.room)) > 0
+}
+
+// followersOf returns the connected members of a room's successors that were members of the room. They can be asked for its
+// files, even if a device that was left behind has removed them or this device from it.
+func (c *Cache) followersOf(r *replica.Room) (followers []ordering.DeviceKey) {
+	v := r.View()
+	for _, id := range v.Followed {
+		successor, offer := c.rooms.Room(id), v.OfferOf(id, ordering.DeviceKey{})
+		if successor == nil || offer == nil {
+			continue
+		}
+		for _, d := range successor.View().Connected {
+			if slices.Contains(offer.Kept, d) {
+				followers = append(followers, d)
+			}
+		}
+	}
+	return followers
+}
 
 // add records a claim, replacing any earlier one by the same author in the same room. The caller must hold
 // Cache.mu.

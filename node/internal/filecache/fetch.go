@@ -192,7 +192,7 @@ func (c *Cache) download(ctx context.Context, x *Fetch) error {
 			pause = leastPause
 		}
 		var retry <-chan time.Time
-		if slices.ContainsFunc(c.claimsOf(x), claim.hasPeers) {
+		if slices.ContainsFunc(c.claimsOf(x), c.hasPeers) {
 			retry = time.After(pause)
 		}
 		select {
@@ -261,6 +261,11 @@ func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err e
 	}
 	isRetry := x.part != nil
 	sources := sourcesIn(cl.room.View(), cl.author, cl.author, isRetry)
+	for _, d := range c.followersOf(cl.room) {
+		if !slices.Contains(sources, d) {
+			sources = append(sources, d)
+		}
+	}
 	whole, err = p.run(ctx, int64(min(cl.size, files.MaxSize+1)), sources)
 	if whole && time.Since(x.began) >= slowDownload {
 		c.slowDownloads.note(x.id)
