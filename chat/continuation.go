@@ -23,12 +23,14 @@ type Offer struct {
 	By        string   // the Member.Title of the member who offers it, and who is the successor's creator
 	LeftOut   []string // the computers of the members who are not in the successor
 	Included  bool     // this node may follow
+	Removed   []string // the computers that are in the successor, although they were removed from this room before the offer
 	Relayed   bool     // By has only followed the offer, because this node does not know the device that has made it
 }
 
 func (o *Offer) equal(other *Offer) bool {
 	isSameOffer := o.Successor == other.Successor && o.By == other.By && o.Relayed == other.Relayed
-	return isSameOffer && o.Included == other.Included && slices.Equal(o.LeftOut, other.LeftOut)
+	hasSameMembers := slices.Equal(o.LeftOut, other.LeftOut) && slices.Equal(o.Removed, other.Removed)
+	return isSameOffer && o.Included == other.Included && hasSameMembers
 }
 
 func sameOffers(a, b []Offer) bool {

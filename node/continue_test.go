@@ -271,6 +271,34 @@ func TestFollowerWhomTheFinderHasRemovedGetsTheLastMessagesOfAMemberWhoFollowsLa
 	}
 }
 
+func TestMemberWhoWasRemovedBeforeTheOfferIsNamedAndGetsNothingMoreOfTheOldRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid", "Dee")
+		ana, bob, cid, dee := nodes[0], nodes[1], nodes[2], nodes[3]
+		switchOn(ana, bob)
+		ana.expel(dee)
+		time.Sleep(meetingTime)
+		bob.tell("secret")
+		switchOff(ana, bob)
+		cid.workAlone(func() { cid.continues("Ana") })
+
+		switchOn(bob, cid)
+		if offer := bob.untilOffers(1)[0]; !slices.Equal(offer.Removed, []string{"Dee"}) {
+			t.Errorf("the offer is %+v", offer)
+		}
+		bob.follows()
+		time.Sleep(meetingTime)
+		switchOff(cid)
+		switchOn(dee)
+		dee.follows()
+		time.Sleep(time.Minute)
+		if said := dee.said(); slices.Contains(said, "secret") {
+			t.Errorf("Dee reads %q", said)
+		}
+	})
+}
+
 func TestFollowerWhomTheFinderHasRemovedGetsAndServesTheFilesOfTheOldRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -10,7 +10,7 @@ var ErrTooOld = chat.Errorf(chat.CodeInvalid, "This node is too old to do that."
 	WithHint("Update Tertulia on the node's computer.")
 
 func offer(o chat.Offer) *pb.Offer {
-	return &pb.Offer{Successor: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included, Relayed: o.Relayed}
+	return &pb.Offer{Successor: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included, Relayed: o.Relayed, Removed: o.Removed}
 }
 
 func chatOffer(o *pb.Offer) chat.Offer {
@@ -20,6 +20,7 @@ func chatOffer(o *pb.Offer) chat.Offer {
 		LeftOut:   o.GetLeftOut(),
 		Included:  o.GetIncluded(),
 		Relayed:   o.GetRelayed(),
+		Removed:   o.GetRemoved(),
 	}
 }
 

@@ -274,6 +274,7 @@ type OfferLine struct {
 	LeftOut  []string `json:"left_out,omitempty"`
 	Included bool     `json:"included"`
 	Relayed  bool     `json:"relayed,omitempty"`
+	Removed  []string `json:"removed,omitempty"`
 }
 
 // RoomLines returns rooms as JSON values.
@@ -301,7 +302,7 @@ func RoomLines(rs []chat.Room) []RoomLine {
 			Continues:        r.Continues,
 		}
 		for _, o := range r.Offers {
-			offer := OfferLine{RoomID: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included, Relayed: o.Relayed}
+			offer := OfferLine{RoomID: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included, Relayed: o.Relayed, Removed: o.Removed}
 			lines[i].Offers = append(lines[i].Offers, offer)
 		}
 		if r.State != chat.Archived {

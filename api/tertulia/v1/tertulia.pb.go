@@ -2936,7 +2936,9 @@ type Offer struct {
 	// This node may follow.
 	Included bool `protobuf:"varint,4,opt,name=included,proto3" json:"included,omitempty"`
 	// The member in by has only followed the offer. This node does not know the device that has made it.
-	Relayed       bool `protobuf:"varint,5,opt,name=relayed,proto3" json:"relayed,omitempty"`
+	Relayed bool `protobuf:"varint,5,opt,name=relayed,proto3" json:"relayed,omitempty"`
+	// The computers that are in the successor, although they were removed from this room before the offer.
+	Removed       []string `protobuf:"bytes,6,rep,name=removed,proto3" json:"removed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3004,6 +3006,13 @@ func (x *Offer) GetRelayed() bool {
 		return x.Relayed
 	}
 	return false
+}
+
+func (x *Offer) GetRemoved() []string {
+	if x != nil {
+		return x.Removed
+	}
+	return nil
 }
 
 type ContinueRoomRequest struct {
@@ -17469,13 +17478,14 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tcontinues\x18, \x03(\tR\tcontinues\x12#\n" +
 	"\rearlier_total\x18- \x01(\x04R\fearlierTotal\x12\x1c\n" +
 	"\tsuccessor\x18. \x01(\tR\tsuccessor\x12\x1b\n" +
-	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\"\x86\x01\n" +
+	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\"\xa0\x01\n" +
 	"\x05Offer\x12\x1c\n" +
 	"\tsuccessor\x18\x01 \x01(\tR\tsuccessor\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\tR\x02by\x12\x19\n" +
 	"\bleft_out\x18\x03 \x03(\tR\aleftOut\x12\x1a\n" +
 	"\bincluded\x18\x04 \x01(\bR\bincluded\x12\x18\n" +
-	"\arelayed\x18\x05 \x01(\bR\arelayed\"[\n" +
+	"\arelayed\x18\x05 \x01(\bR\arelayed\x12\x18\n" +
+	"\aremoved\x18\x06 \x03(\tR\aremoved\"[\n" +
 	"\x13ContinueRoomRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x18\n" +
 	"\awithout\x18\x02 \x03(\tR\awithout\x12\x16\n" +

@@ -15,6 +15,9 @@ func Offer(o *chat.Offer) string {
 	if len(o.LeftOut) > 0 {
 		who = "without " + List(o.LeftOut) + "."
 	}
+	if len(o.Removed) > 0 {
+		who += " Careful: it includes " + List(o.Removed) + ", who had been removed and would read what you write there."
+	}
 	if o.Relayed {
 		return o.By + " has followed an offer to continue the room in a new one, " + who +
 			" The offer is from a computer that this one does not know yet."

@@ -20,5 +20,9 @@ func OfferText(lang locale.Language, o *chat.Offer) string {
 	case len(o.LeftOut) == 0:
 		text = phrase.OfferToAll
 	}
-	return lang.Tr(text, locale.Args{"Name": markup.VisibleLine(o.By), "Names": markup.VisibleLine(lang.Names(o.LeftOut))})
+	text = lang.Tr(text, locale.Args{"Name": markup.VisibleLine(o.By), "Names": markup.VisibleLine(lang.Names(o.LeftOut))})
+	if o.Included && len(o.Removed) > 0 {
+		text += " " + lang.Tr(phrase.OfferHasRemoved, locale.Args{"Names": markup.VisibleLine(lang.Names(o.Removed))})
+	}
+	return text
 }

@@ -9,8 +9,8 @@ import (
 	"tertulia/ordering"
 )
 
-// IsCutOff reports whether d is a member of a successor of old, and a device that was left behind has removed it from old. Such
-// a device is still served the entries and the keys of old.
+// IsCutOff reports whether d is a member of a successor of old, and a device that was left behind has removed it from old since
+// the offer. Such a device is still served the entries and the keys of old.
 func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, d ordering.DeviceKey) bool {
 	v := old.View()
 	keepsDevice := func(id ordering.RoomID) bool {
@@ -19,7 +19,8 @@ func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, 
 			return false
 		}
 		offer := v.OfferOf(id, successor.View().Creator())
-		return offer != nil && slices.Contains(offer.Kept, d) // somebody who was invited later gets no earlier messages
+		isIncluded := offer != nil && slices.Contains(offer.Kept, d) // somebody who was invited later gets no earlier messages
+		return isIncluded && (d == v.Origin.Device || !v.WasRemovedBefore(d, offer))
 	}
 	return slices.ContainsFunc(v.Followed, keepsDevice) && !v.HasLeftBehind(d) && old.WasRemovedByLeftBehind(ctx, d)
 }

@@ -120,3 +120,14 @@ func (ks *keys) withholds(id ordering.KeyID, d ordering.DeviceKey) bool {
 	first := slices.IndexFunc(ks.Grants, func(g KeyGrant) bool { return g.ID.Short() == id.Short() })
 	return hasLeft && first >= 0 && ks.Grants[first].At.TS > leftAt
 }
+
+// removalDates returns the value of [roomview.View.RemovedAtMS].
+func removalDates(g *dag.Graph, members []dag.Member) map[ordering.DeviceKey]int64 {
+	dates := make(map[ordering.DeviceKey]int64)
+	for _, m := range members {
+		if m.Removed && !m.Unlinked {
+			dates[m.Device], _ = g.WentAtMS(m.Device)
+		}
+	}
+	return dates
+}

@@ -314,6 +314,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.NameMailboxes()
 	v.Departures = vs.departures(v)
 	v.UnlinkedAtMS = unlinkingDates(g, v.Members)
+	v.RemovedAtMS = removalDates(g, v.Members)
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()
 	v.Strays = g.Strays()
@@ -365,6 +366,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Firsts = old.Firsts
 	v.Departures = old.Departures
 	v.UnlinkedAtMS = old.UnlinkedAtMS
+	v.RemovedAtMS = old.RemovedAtMS
 	v.Founder = old.Founder
 	v.Room.Phones = old.Room.Phones
 	v.Strays = old.Strays

@@ -160,9 +160,27 @@ func (v *View) OpenOffers() (open []chat.Offer) {
 			Relayed:   by != o.By,
 			LeftOut:   v.computersMissingFrom(o.Kept),
 			Included:  slices.Contains(o.Kept, v.Origin.Device),
+			Removed:   v.removedBefore(o),
 		})
 	}
 	return open
+}
+
+// WasRemovedBefore reports whether an administrator's removal of d is dated before an offer. The offer's author may have missed
+// that removal, and a device that the offer leaves behind may have written it before the device was lost.
+func (v *View) WasRemovedBefore(d ordering.DeviceKey, o *Offer) bool {
+	removedAtMS, isRemoved := v.RemovedAtMS[d]
+	return isRemoved && removedAtMS < o.WallMS
+}
+
+// removedBefore names the other devices that an offer includes, although they were removed before it.
+func (v *View) removedBefore(o *Offer) (names []string) {
+	for _, d := range o.Kept {
+		if d != v.Origin.Device && v.WasRemovedBefore(d, o) {
+			names = append(names, v.ComputerOf(d))
+		}
+	}
+	return names
 }
 
 // computersMissingFrom names the members that are not among the given devices.

@@ -128,6 +128,7 @@ type View struct {
 	Expected map[ordering.DeviceKey]storage.Author
 	// UnlinkedAtMS has the former members that their owners have removed, with the date of that removal.
 	UnlinkedAtMS map[ordering.DeviceKey]int64
+	RemovedAtMS  map[ordering.DeviceKey]int64 // the same for the devices that an administrator has removed
 	// LeftBehind has the devices that those successors leave behind.
 	LeftBehind map[ordering.DeviceKey]bool
 
