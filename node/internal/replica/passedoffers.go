@@ -33,6 +33,18 @@ func OfferRequest(room ordering.RoomID, o *roomview.Offer, introduction ...order
 	return wire.MailRequest{Call: OfferCall, Room: room, Data: out.B}
 }
 
+// splitOfferCall returns the two parts of the data of an OfferCall. Both are empty if the data is malformed.
+func splitOfferCall(data []byte) (introduction []ordering.Run, offer []byte) {
+	in := ordering.Decoder{B: data}
+	for range in.Count(0, MaxShown) {
+		introduction = append(introduction, in.Run())
+	}
+	if in.Err != nil {
+		return nil, nil
+	}
+	return introduction, in.B
+}
+
 // parsePassedOffer reads a value of host.SettingPassedOffer: the key of the follower, the key of the author, and the text.
 func parsePassedOffer(stored []byte, room ordering.RoomID) (roomview.Offer, bool) {
 	in := ordering.Decoder{B: stored}
@@ -63,14 +75,10 @@ func (ls *lines) passedOffers(ctx context.Context) (offers []roomview.Offer, err
 // TakePassedOffer stores the offer in the data of an OfferCall by follower, unless the room has that offer or a later one by
 // its author. If only its introduction shows that the follower is a member, the room first fetches its entries in the background.
 func (r *Room) TakePassedOffer(ctx context.Context, follower ordering.DeviceKey, data []byte) error {
-	in := ordering.Decoder{B: data}
-	var introduction []ordering.Run
-	for range in.Count(0, MaxShown) {
-		introduction = append(introduction, in.Run())
-	}
-	stored := slices.Concat(follower[:], in.B)
+	introduction, offer := splitOfferCall(data)
+	stored := slices.Concat(follower[:], offer)
 	o, ok := parsePassedOffer(stored, r.ID)
-	if in.Err != nil || !ok {
+	if !ok {
 		return nil
 	}
 	isIntroduced, err := ask(ctx, r.calls, func() bool { return r.isIntroduced(&o, introduction) })
