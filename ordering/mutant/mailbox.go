@@ -29,9 +29,6 @@ const (
 	// OffersRemoved (H6): a member does not link to the entry of a removed device, which the others therefore refuse.
 	// It breaks U8.
 	OffersRemoved Mutant = "offers-removed"
-	// FinalNeedsNoLink (H6): a member does not link to the entry of a removed device if that entry is final in its own order.
-	// It breaks U8.
-	FinalNeedsNoLink Mutant = "final-needs-no-link"
 	// RecoverBlind (P11): a recovery ends a Lamport epoch without the entries that peers have already made
 	// final. It breaks L-4.
 	RecoverBlind Mutant = "recover-blind"

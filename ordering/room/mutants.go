@@ -43,7 +43,6 @@ func (c *Config) mutantKeepsInheritance() bool     { return c.Mutant == mutant.K
 func (c *Config) mutantKeepsBundles() bool         { return c.Mutant == mutant.KeepsBundles }
 func (c *Config) mutantKeepsSplitOrder() bool      { return c.Mutant == mutant.KeepsSplitOrder }
 func (c *Config) mutantOffersRemoved() bool        { return c.Mutant == mutant.OffersRemoved }
-func (c *Config) mutantFinalNeedsNoLink() bool     { return c.Mutant == mutant.FinalNeedsNoLink }
 func (c *Config) mutantKeepsFormerVoter() bool     { return c.Mutant == mutant.KeepsFormerVoter }
 func (c *Config) mutantMailboxUnserved() bool      { return c.Mutant == mutant.MailboxUnserved }
 func (c *Config) mutantMailboxVotes() bool         { return c.Mutant == mutant.MailboxVotes }

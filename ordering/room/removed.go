@@ -26,8 +26,7 @@ func (f *finality) adoptRemoved() {
 // A Leave depends on all that its own instance wrote, but not on the entries that a restored device has lost.
 func (f *finality) needsLink(head ordering.Ref) bool {
 	author := head.Origin.Device
-	isSpared := f.cfg.mutantFinalNeedsNoLink() && head.Seq <= f.list.Emitted()[head.Origin]
-	if isSpared || f.graph.IsMember(author) {
+	if f.graph.IsMember(author) {
 		return false
 	}
 	_, removed := f.graph.Removal(author)

@@ -54,6 +54,13 @@ var patches = []struct {
 		scene: "h06_guest_without_majority",
 	},
 	{
+		bug:   "H6: an entry of a removed device needs no link if it is final here",
+		file:  "room/removed.go",
+		right: "if f.graph.IsMember(author) {",
+		wrong: "if f.graph.IsMember(author) || head.Seq <= f.list.Emitted()[head.Origin] {",
+		scene: "59_final_last_words",
+	},
+	{
 		bug:   "H6: the Leave of a restored device covers all its entries",
 		file:  "room/removed.go",
 		right: "return removed || wasRestored",

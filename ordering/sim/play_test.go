@@ -248,7 +248,6 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"shorter-list":     scripted("p11_shorter_list_gets_a_snapshot", "P11"),
 	"inherit":          scripted("p14_pupil_is_ahead", "P-3"),
 	"early-heir":       scripted("p14_inherited_too_early", "P14"),
-	"final-last-words": scripted("59_final_last_words", "U8"),
 	"removed-offer":    scripted("p03_entry_of_the_removed", "U8"),
 	"two-recover":      scripted("47_two_recoveries", "P11"),
 	"claim":            scripted("28_bare_claim", "U12"),
