@@ -83,7 +83,7 @@ func (h *holders) commit(ctx context.Context, put map[string][]byte) error {
 	return h.listed.store.Commit(ctx, &storage.Write{Put: put})
 }
 
-// deviceLists has a list of devices for each file, in the settings with one prefix.
+// deviceLists stores a list of devices for each file. Each list is a setting whose key is the prefix and the file's id.
 type deviceLists struct {
 	store  *storage.Store
 	prefix string
@@ -105,7 +105,8 @@ func (l *deviceLists) of(ctx context.Context, id files.ID) (list []ordering.Devi
 	return cached.([]ordering.DeviceKey)
 }
 
-// set adds d to a file's list or takes it out, and reports whether that is a change. It adds the change to put.
+// set adds d to a file's list or takes it out, and reports whether the list has changed. The changed setting goes into put,
+// which the caller must commit.
 func (l *deviceLists) set(ctx context.Context, put map[string][]byte, id files.ID, d ordering.DeviceKey, isListed bool) bool {
 	list := slices.Clone(l.of(ctx, id))
 	at := slices.Index(list, d)
@@ -126,7 +127,7 @@ func (l *deviceLists) set(ctx context.Context, put map[string][]byte, id files.I
 	return true
 }
 
-// forget empties a file's list. It adds the change to put.
+// forget empties a file's list. The deleted setting goes into put, which the caller must commit.
 func (l *deviceLists) forget(ctx context.Context, put map[string][]byte, id files.ID) {
 	if len(l.of(ctx, id)) > 0 {
 		put[l.prefix+id.String()] = nil

@@ -53,7 +53,7 @@ func (r *Room) FetchFromFollower(ctx context.Context, d ordering.DeviceKey) erro
 	})
 }
 
-// fetchAfter passes the runs that d has beyond have to the core.
+// fetchAfter fetches from the peer d the entries that the vector have does not cover, and passes them to the core.
 func (r *Room) fetchAfter(ctx context.Context, d ordering.DeviceKey, have ordering.Vector) error {
 	req := wire.FetchRequest{Room: r.ID, OtherChains: true}
 	for origin, seq := range have {

@@ -128,7 +128,8 @@ func (r *Room) isIntroduced(o *roomview.Offer, introduction []ordering.Run) bool
 		}
 		d, admits := run.First().Includes()
 		by := run.Origin().Device
-		if admits && isUnknown(d) && (r.mayPassOn(o, by) || slices.Contains(admitted, by)) {
+		isByTrustedDevice := r.mayPassOn(o, by) || slices.Contains(admitted, by)
+		if admits && isUnknown(d) && isByTrustedDevice {
 			admitted = append(admitted, d)
 		}
 	}
