@@ -279,8 +279,8 @@ func (ds *Deliveries) noteRead(ctx context.Context, r *replica.Room, row *storag
 	}
 }
 
-// NoteRecipient records a holder that a linked device has reported. What a carrier has told this device itself takes
-// precedence, because the carrier may have evicted the file since.
+// NoteRecipient records that a device has a file, according to one of the user's linked devices. A report about a carrier is
+// ignored if this device has its own record of that carrier, which may have evicted the file since.
 func (ds *Deliveries) NoteRecipient(ctx context.Context, id files.ID, to Recipient) {
 	switch {
 	case !to.IsCarrier:

@@ -92,8 +92,9 @@ func (p *presence) receiptFilter(final uint64) func(ordering.Receipt) bool {
 	return p.receiptFilterFor(final, p.isOfMember)
 }
 
-// isOfMember reports whether a mark's device is a member, or may have signed the mark before it left or was removed. Of an index
-// mark, only the date of its last line is known. A later mark may be a finder's, and must not make the owner miss messages.
+// isOfMember reports whether a mark's device is a member, or may have signed the mark before it left or was removed. A later
+// mark may be by somebody who has found the device, and would hide unread messages from the owner. An index mark has no date, so
+// the date of the last line that it covers is used.
 func (p *presence) isOfMember(r ordering.Receipt) bool {
 	g := p.state.core.Graph()
 	if g.IsMember(r.Device) {
