@@ -23,7 +23,12 @@ func (s extendedService) ContinueRoom(
 	if s.node == nil {
 		return nil, schema.ErrTooOld
 	}
-	o := chat.ContinueOptions{Room: req.Msg.GetRoom(), Without: req.Msg.GetWithout(), Notice: req.Msg.GetNotice()}
+	o := chat.ContinueOptions{
+		Room:      req.Msg.GetRoom(),
+		Without:   req.Msg.GetWithout(),
+		Notice:    req.Msg.GetNotice(),
+		LostSince: schema.ChatTime(req.Msg.GetLostSinceUnixMs()),
+	}
 	room, err := s.node.ContinueRoom(ctx, o)
 	return connect.NewResponse(&pb.ContinueRoomResponse{Room: schema.Room(room)}), err
 }

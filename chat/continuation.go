@@ -3,6 +3,7 @@ package chat
 import (
 	"slices"
 	"strings"
+	"time"
 )
 
 // A group that has reached a dead end, such as the loss of its creator's computer, can continue in a new room, its successor.
@@ -15,6 +16,20 @@ type ContinueOptions struct {
 	// Notice is the text of the message that announces the offer. The node appends a link for members whose version cannot
 	// follow. "" selects an English text.
 	Notice string
+	// LostSince is the time since which somebody else may have the computers in Without. What they have done since then is
+	// ignored. The zero time means now.
+	LostSince time.Time
+}
+
+// Check returns an error if o.LostSince is in the future, or applies to no computer.
+func (o *ContinueOptions) Check(now time.Time) error {
+	switch {
+	case o.LostSince.After(now):
+		return Errorf(CodeInvalid, "The time of the loss is in the future.")
+	case !o.LostSince.IsZero() && len(o.Without) == 0:
+		return Errorf(CodeInvalid, "A time of loss needs a computer to leave behind.")
+	}
+	return nil
 }
 
 // Offer is a member's offer to continue a room in a successor.
@@ -23,14 +38,16 @@ type Offer struct {
 	By        string   // the Member.Title of the member who offers it, and who is the successor's creator
 	LeftOut   []string // the computers of the members who are not in the successor
 	Included  bool     // this node may follow
-	Removed   []string // the computers that are in the successor, although they were removed from this room before the offer
+	Removed   []string // the computers that are in the successor, although they were removed from this room before the loss
 	Relayed   bool     // By has only followed the offer, because this node does not know the device that has made it
+	// LostSince is ContinueOptions.LostSince.
+	LostSince time.Time
 }
 
 func (o *Offer) equal(other *Offer) bool {
 	isSameOffer := o.Successor == other.Successor && o.By == other.By && o.Relayed == other.Relayed
 	hasSameMembers := slices.Equal(o.LeftOut, other.LeftOut) && slices.Equal(o.Removed, other.Removed)
-	return isSameOffer && o.Included == other.Included && hasSameMembers
+	return isSameOffer && o.LostSince.Equal(other.LostSince) && o.Included == other.Included && hasSameMembers
 }
 
 func sameOffers(a, b []Offer) bool {

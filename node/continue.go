@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -35,7 +34,7 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 		return chat.Room{}, err
 	}
 	v := old.View()
-	offer, err := n.planOffer(ctx, old, o.Without)
+	offer, err := n.planOffer(ctx, old, o)
 	if err != nil {
 		return chat.Room{}, err
 	}
@@ -56,7 +55,7 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 	if err != nil {
 		return chat.Room{}, err
 	}
-	offer.Successor, offer.WallMS = successor.ID, n.host.Now().UnixMilli()
+	offer.Successor = successor.ID
 	err = n.prepareSuccessor(ctx, old, successor, &offer)
 	if err == nil {
 		err = old.WriteAndWait(ctx, old.OfferEntry(&offer))
@@ -134,9 +133,14 @@ func (n *Node) roomToContinue(ctx context.Context, ref string) (*replica.Room, e
 	return r, nil
 }
 
-// planOffer divides the members of r into those that the names in without select, and the others.
-func (n *Node) planOffer(ctx context.Context, r *replica.Room, without []string) (offer roomview.Offer, err error) {
-	for _, name := range without {
+// planOffer dates an offer, and divides the members of r into those that o leaves behind and the others.
+func (n *Node) planOffer(ctx context.Context, r *replica.Room, o chat.ContinueOptions) (offer roomview.Offer, err error) {
+	now := n.host.Now()
+	offer.WallMS, offer.LostMS = now.UnixMilli(), cmp.Or(o.LostSince, now).UnixMilli()
+	if err := o.Check(now); err != nil {
+		return offer, err
+	}
+	for _, name := range o.Without {
 		_, devices, _, err := n.findMember(ctx, r, name)
 		if err != nil {
 			return offer, err
@@ -149,15 +153,15 @@ func (n *Node) planOffer(ctx context.Context, r *replica.Room, without []string)
 	}
 	slices.SortFunc(offer.Without, ordering.DeviceKey.Compare)
 	offer.Without = slices.Compact(offer.Without)
+	guests, err := replica.Inspect(ctx, r, func(c *core.Core) []ordering.DeviceKey { return c.Graph().AdmittedBy(offer.Disowns) })
 	v := r.View()
 	for _, m := range v.Members {
 		isGoing := m.Former || v.HasDeparted(m.Device) || v.Bars(m.Device)
-		if !isGoing && !slices.Contains(offer.Without, m.Device) {
+		isGuestOfFinder := slices.Contains(guests, m.Device) && m.Device != n.host.Device
+		if !isGoing && !isGuestOfFinder && !slices.Contains(offer.Without, m.Device) {
 			offer.Kept = append(offer.Kept, m.Device)
 		}
 	}
-	offer.Seen, err = replica.Inspect(ctx, r, func(c *core.Core) ordering.Vector { return c.Graph().Have().Clone() })
-	maps.DeleteFunc(offer.Seen, func(o ordering.Origin, _ uint64) bool { return !slices.Contains(offer.Without, o.Device) })
 	return offer, err
 }
 

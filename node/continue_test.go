@@ -288,6 +288,12 @@ func TestMemberWhoWasRemovedBeforeTheOfferIsNamedAndGetsNothingMoreOfTheOldRoom(
 			t.Errorf("the offer is %+v", offer)
 		}
 		bob.follows()
+		for _, r := range []*rig{bob, cid} {
+			if w := r.untilWarned(chat.WarnMissedRemoval); !slices.Equal(w.Members, []string{"Dee"}) {
+				t.Errorf("%s is warned of %+v", r.NodeID(), w)
+			}
+			r.wantWarningInView(chat.WarnMissedRemoval)
+		}
 		time.Sleep(meetingTime)
 		switchOff(cid)
 		switchOn(dee)
@@ -295,6 +301,15 @@ func TestMemberWhoWasRemovedBeforeTheOfferIsNamedAndGetsNothingMoreOfTheOldRoom(
 		time.Sleep(time.Minute)
 		if said := dee.said(); slices.Contains(said, "secret") {
 			t.Errorf("Dee reads %q", said)
+		}
+
+		switchOn(cid)
+		cid.expel(dee)
+		time.Sleep(meetingTime)
+		dee.join(cid.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		if w, isWarned := bob.warned(chat.WarnMissedRemoval); isWarned {
+			t.Errorf("after a new invite, Bob is warned of %+v", w)
 		}
 	})
 }

@@ -10,7 +10,15 @@ var ErrTooOld = chat.Errorf(chat.CodeInvalid, "This node is too old to do that."
 	WithHint("Update Tertulia on the node's computer.")
 
 func offer(o chat.Offer) *pb.Offer {
-	return &pb.Offer{Successor: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included, Relayed: o.Relayed, Removed: o.Removed}
+	return &pb.Offer{
+		Successor:       o.Successor,
+		By:              o.By,
+		LeftOut:         o.LeftOut,
+		Included:        o.Included,
+		Relayed:         o.Relayed,
+		Removed:         o.Removed,
+		LostSinceUnixMs: UnixMS(o.LostSince),
+	}
 }
 
 func chatOffer(o *pb.Offer) chat.Offer {
@@ -21,6 +29,7 @@ func chatOffer(o *pb.Offer) chat.Offer {
 		Included:  o.GetIncluded(),
 		Relayed:   o.GetRelayed(),
 		Removed:   o.GetRemoved(),
+		LostSince: ChatTime(o.GetLostSinceUnixMs()),
 	}
 }
 

@@ -21,6 +21,8 @@ var warningsWithoutDelay = []chat.WarningKind{
 	chat.WarnVoidAdmission,
 	chat.WarnLateRefusal,
 	chat.WarnLeftBehind,
+	chat.WarnMissedRemoval,
+	chat.WarnEarlierElsewhere,
 	chat.WarnInviteEnded,
 	chat.WarnReordered,
 	chat.WarnGuestOutOfReach,

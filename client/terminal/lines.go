@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale/words"
@@ -269,12 +270,13 @@ type RoomLine struct {
 
 // OfferLine is an offer to continue a room, as JSON.
 type OfferLine struct {
-	RoomID   string   `json:"room_id"`
-	By       string   `json:"by"`
-	LeftOut  []string `json:"left_out,omitempty"`
-	Included bool     `json:"included"`
-	Relayed  bool     `json:"relayed,omitempty"`
-	Removed  []string `json:"removed,omitempty"`
+	RoomID    string    `json:"room_id"`
+	By        string    `json:"by"`
+	LeftOut   []string  `json:"left_out,omitempty"`
+	Included  bool      `json:"included"`
+	Relayed   bool      `json:"relayed,omitempty"`
+	Removed   []string  `json:"removed,omitempty"`
+	LostSince time.Time `json:"lost_since,omitzero"`
 }
 
 // RoomLines returns rooms as JSON values.
@@ -302,7 +304,15 @@ func RoomLines(rs []chat.Room) []RoomLine {
 			Continues:        r.Continues,
 		}
 		for _, o := range r.Offers {
-			offer := OfferLine{RoomID: o.Successor, By: o.By, LeftOut: o.LeftOut, Included: o.Included, Relayed: o.Relayed, Removed: o.Removed}
+			offer := OfferLine{
+				RoomID:    o.Successor,
+				By:        o.By,
+				LeftOut:   o.LeftOut,
+				Included:  o.Included,
+				Relayed:   o.Relayed,
+				Removed:   o.Removed,
+				LostSince: o.LostSince,
+			}
 			lines[i].Offers = append(lines[i].Offers, offer)
 		}
 		if r.State != chat.Archived {

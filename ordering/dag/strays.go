@@ -242,3 +242,26 @@ func (g *Graph) HasUnlinkedAdmit(own ordering.Origin) bool {
 	}
 	return false
 }
+
+// AdmittedBy returns the members that came in only through matching hosts, and the members that came in only through those.
+// The function matches is given a host, as in [Graph.HostsOf], and the wall clock of the Admit entry.
+func (g *Graph) AdmittedBy(matches func(host ordering.DeviceKey, wallMS int64) bool) (guests []ordering.DeviceKey) {
+	m := &g.members
+	isIndependent := func(admit int) bool {
+		f := &m.list[admit]
+		return !slices.ContainsFunc(m.hostsOf(f), func(host ordering.DeviceKey) bool {
+			return matches(host, f.wallMS) || slices.Contains(guests, host)
+		})
+	}
+	for before := -1; before != len(guests); {
+		before = len(guests)
+		for _, member := range m.known() {
+			admits := m.decisiveAdmits(member)
+			isGuest := !member.Creator && len(admits) > 0 && !slices.ContainsFunc(admits, isIndependent)
+			if isGuest && !slices.Contains(guests, member.Device) {
+				guests = append(guests, member.Device)
+			}
+		}
+	}
+	return slices.DeleteFunc(guests, func(d ordering.DeviceKey) bool { return !g.IsMember(d) })
+}

@@ -2937,10 +2937,12 @@ type Offer struct {
 	Included bool `protobuf:"varint,4,opt,name=included,proto3" json:"included,omitempty"`
 	// The member in by has only followed the offer. This node does not know the device that has made it.
 	Relayed bool `protobuf:"varint,5,opt,name=relayed,proto3" json:"relayed,omitempty"`
-	// The computers that are in the successor, although they were removed from this room before the offer.
-	Removed       []string `protobuf:"bytes,6,rep,name=removed,proto3" json:"removed,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// The computers that are in the successor, although they were removed from this room before the loss.
+	Removed []string `protobuf:"bytes,6,rep,name=removed,proto3" json:"removed,omitempty"`
+	// As in ContinueRoomRequest.
+	LostSinceUnixMs int64 `protobuf:"varint,7,opt,name=lost_since_unix_ms,json=lostSinceUnixMs,proto3" json:"lost_since_unix_ms,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Offer) Reset() {
@@ -3015,15 +3017,24 @@ func (x *Offer) GetRemoved() []string {
 	return nil
 }
 
+func (x *Offer) GetLostSinceUnixMs() int64 {
+	if x != nil {
+		return x.LostSinceUnixMs
+	}
+	return 0
+}
+
 type ContinueRoomRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
 	// The members to leave behind, by name, node id or peer id.
 	Without []string `protobuf:"bytes,2,rep,name=without,proto3" json:"without,omitempty"`
 	// The text of the message that announces the offer; empty selects an English text.
-	Notice        string `protobuf:"bytes,3,opt,name=notice,proto3" json:"notice,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Notice string `protobuf:"bytes,3,opt,name=notice,proto3" json:"notice,omitempty"`
+	// Since when somebody else may have the computers in without. What they have done since then is ignored. 0 means now.
+	LostSinceUnixMs int64 `protobuf:"varint,4,opt,name=lost_since_unix_ms,json=lostSinceUnixMs,proto3" json:"lost_since_unix_ms,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *ContinueRoomRequest) Reset() {
@@ -3075,6 +3086,13 @@ func (x *ContinueRoomRequest) GetNotice() string {
 		return x.Notice
 	}
 	return ""
+}
+
+func (x *ContinueRoomRequest) GetLostSinceUnixMs() int64 {
+	if x != nil {
+		return x.LostSinceUnixMs
+	}
+	return 0
 }
 
 type ContinueRoomResponse struct {
@@ -17478,18 +17496,20 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tcontinues\x18, \x03(\tR\tcontinues\x12#\n" +
 	"\rearlier_total\x18- \x01(\x04R\fearlierTotal\x12\x1c\n" +
 	"\tsuccessor\x18. \x01(\tR\tsuccessor\x12\x1b\n" +
-	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\"\xa0\x01\n" +
+	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\"\xcd\x01\n" +
 	"\x05Offer\x12\x1c\n" +
 	"\tsuccessor\x18\x01 \x01(\tR\tsuccessor\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\tR\x02by\x12\x19\n" +
 	"\bleft_out\x18\x03 \x03(\tR\aleftOut\x12\x1a\n" +
 	"\bincluded\x18\x04 \x01(\bR\bincluded\x12\x18\n" +
 	"\arelayed\x18\x05 \x01(\bR\arelayed\x12\x18\n" +
-	"\aremoved\x18\x06 \x03(\tR\aremoved\"[\n" +
+	"\aremoved\x18\x06 \x03(\tR\aremoved\x12+\n" +
+	"\x12lost_since_unix_ms\x18\a \x01(\x03R\x0flostSinceUnixMs\"\x88\x01\n" +
 	"\x13ContinueRoomRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x18\n" +
 	"\awithout\x18\x02 \x03(\tR\awithout\x12\x16\n" +
-	"\x06notice\x18\x03 \x01(\tR\x06notice\"A\n" +
+	"\x06notice\x18\x03 \x01(\tR\x06notice\x12+\n" +
+	"\x12lost_since_unix_ms\x18\x04 \x01(\x03R\x0flostSinceUnixMs\"A\n" +
 	"\x14ContinueRoomResponse\x12)\n" +
 	"\x04room\x18\x01 \x01(\v2\x15.tertulia.v1.RoomInfoR\x04room\"E\n" +
 	"\x11FollowRoomRequest\x12\x12\n" +

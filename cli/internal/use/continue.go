@@ -14,10 +14,13 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/internal/locale/words"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/userinput"
 )
 
 func roomContinueCommand(env command.Env) *cobra.Command {
 	var without []string
+	var lostSince string
 	var sure bool
 	cmd := &cobra.Command{
 		Use:   "continue NAME",
@@ -27,18 +30,28 @@ and offers it to the members. Use it if a computer that the group depends on is 
 stolen. Any member can do this, and becomes the creator of the new room.
 
 The earlier messages stay readable above the new ones, and the room's name then means the
-new room. Each member decides whether to follow, with: tertulia rooms follow NAME`,
-		Example: "  tertulia rooms continue family --without old-laptop --yes",
+new room. Each member decides whether to follow, with: tertulia rooms follow NAME
+
+Use --lost-since if somebody else may have the computer. Its messages since that time are
+marked, its edits and votes are ignored, and whoever has joined through it or its invites
+is left out. Without the flag, everything that it has done until now counts as its owner's.`,
+		Example: `  tertulia rooms continue family --without old-laptop --lost-since "yesterday 18:30" --yes`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringArrayVar(&without, "without", nil,
 		"leave this `MEMBER` behind: a person's name for all their computers, or the node id of one; can be repeated")
+	cmd.Flags().StringVar(&lostSince, "lost-since", "", "the `TIME` of the loss: a date, a time of day, or both")
 	cmd.Flags().BoolVar(&sure, "yes", false, "make the offer; without this flag, the command only shows who would be left behind")
 	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, room string, _ []string) error {
-		if !sure {
-			return previewContinuing(ctx, c, room, without)
+		since, err := userinput.PastMoment(lostSince, zone.Now())
+		if err != nil {
+			return err
 		}
-		successor, err := c.ContinueRoom(ctx, chat.ContinueOptions{Room: room, Without: without})
+		o := chat.ContinueOptions{Room: room, Without: without, LostSince: since}
+		if !sure {
+			return previewContinuing(ctx, c, &o)
+		}
+		successor, err := c.ContinueRoom(ctx, o)
 		if err != nil {
 			return err
 		}
@@ -51,13 +64,16 @@ new room. Each member decides whether to follow, with: tertulia rooms follow NAM
 }
 
 // previewContinuing returns the error that says what the command would do with --yes.
-func previewContinuing(ctx context.Context, c *client.Client, room string, without []string) error {
-	members, err := c.Members(ctx, room)
+func previewContinuing(ctx context.Context, c *client.Client, o *chat.ContinueOptions) error {
+	if err := o.Check(time.Now()); err != nil {
+		return err
+	}
+	members, err := c.Members(ctx, o.Room)
 	if err != nil {
 		return err
 	}
 	var names []string
-	for _, name := range without {
+	for _, name := range o.Without {
 		called := chat.MembersCalled(members, name)
 		if len(called) == 0 {
 			return chat.Errorf(chat.CodeNotFound, "The room has no member %q.", name).
@@ -67,11 +83,16 @@ func previewContinuing(ctx context.Context, c *client.Client, room string, witho
 			names = append(names, fmt.Sprintf("%s (node %s)", m.Title, m.Name))
 		}
 	}
-	who := "with all members"
-	if len(names) > 0 {
-		who = "without " + words.List(names)
+	who := "without " + words.List(names) + ". "
+	switch {
+	case len(names) == 0:
+		who = "with all members."
+	case o.LostSince.IsZero():
+		who += "What was done there until now stays valid, unless you give the time of the loss with --lost-since."
+	default:
+		who += words.LostSince(o.LostSince)
 	}
-	return chat.Errorf(chat.CodeInvalid, "This would offer to continue the room in a new one, %s.", who).
+	return chat.Errorf(chat.CodeInvalid, "This would offer to continue the room in a new one, %s", who).
 		WithHint("To make the offer, add --yes.")
 }
 

@@ -10,6 +10,10 @@ const (
 	ContinueCodes   = "The codes for phones stay valid. Stop them if a computer that is left behind could know one."
 	ContinueSubmit  = "Offer to continue"
 
+	LostSince      = "Lost since"
+	LostSinceHint  = "Date and time, such as {{.Time}}"
+	LostSinceAbout = "Somebody else may have had the computer since that time. Its later messages are marked, its later edits and votes are ignored, and whoever joined later through it or its invites is left out. If you enter no time, everything until now counts as its owner's."
+
 	ContinueNotice        = "I continue this conversation in a new one. If your Tertulia does not offer to follow, update it, or join with this link. It works only on the computers that I have included."
 	ContinueNoticeWithout = "I continue this conversation in a new one, without {{.Names}}. If your Tertulia does not offer to follow, update it, or join with this link. It works only on the computers that I have included."
 
@@ -18,6 +22,7 @@ const (
 	RelayedToAll    = "{{.Name}} has followed an offer to continue this conversation in a new one, with all members. The offer is from a computer that yours does not know yet."
 	RelayedWithout  = "{{.Name}} has followed an offer to continue this conversation in a new one, without {{.Names}}. The offer is from a computer that yours does not know yet."
 	OfferHasRemoved = "Careful: it includes {{.Names}}, who had been removed and would read what you write there."
+	OfferLostSince  = "What was done on the lost computer since {{.Time}} is ignored."
 	OfferExcludes   = "{{.Name}} continues this conversation in a new one, without this computer. To take part, ask for an invite."
 	OffersTitle     = "Follow to the new conversation"
 	OffersAbout     = "Follow only if you agree with who is left out. The member who offers becomes the creator of the new conversation."
@@ -28,6 +33,8 @@ const (
 	LeftBehindMessage = "Message from a computer that was removed or left behind"
 	LeftBehindShort   = "Careful: may reach a lost computer"
 	LeftBehindDirect  = "Careful: one of your groups has gone on without the computer of {{.Names}}. If that computer is lost, whoever has it can read and write here. In a direct conversation, only blocking keeps your undelivered messages from it."
+	MissedRemoval     = "Careful: {{.Names}} had been removed before this conversation was continued, but is a member again and can read it. An admin can repeat the removal under Conversation info."
+	EarlierElsewhere  = "This computer lacks the messages from before this conversation was continued. They cannot arrive if you were removed from the earlier conversation. To keep them, export the conversation on your other computer."
 	LeaveReturns      = "If nobody else has followed to it yet, you return to the earlier conversation instead, and an offer of yours is withdrawn."
 	LeaveFollowing    = "You stop following, and return to the earlier conversation."
 

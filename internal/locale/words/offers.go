@@ -2,8 +2,10 @@ package words
 
 import (
 	"fmt"
+	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/zone"
 )
 
 // Offer says who offers to continue a room, and who is left out.
@@ -15,6 +17,9 @@ func Offer(o *chat.Offer) string {
 	if len(o.LeftOut) > 0 {
 		who = "without " + List(o.LeftOut) + "."
 	}
+	if !o.LostSince.IsZero() {
+		who += " " + LostSince(o.LostSince)
+	}
 	if len(o.Removed) > 0 {
 		who += " Careful: it includes " + List(o.Removed) + ", who had been removed and would read what you write there."
 	}
@@ -23,6 +28,11 @@ func Offer(o *chat.Offer) string {
 			" The offer is from a computer that this one does not know yet."
 	}
 	return o.By + " offers to continue the room in a new one, " + who
+}
+
+// LostSince says what the time of a loss means.
+func LostSince(t time.Time) string {
+	return "What was done on the lost computer since " + zone.Local(t).Format(time.DateTime) + " is ignored."
 }
 
 // WithoutCreator is the advice for a repair that only the creator's computer can make. It starts with a space.

@@ -99,6 +99,7 @@ func (s Set) Device(device chat.Device) Action {
 	title := s.Lang.Tr(phrase.DeviceRemove, named(device.Name))
 	remove := func(ctx context.Context) error { return s.Node.RemoveDevice(ctx, device.PeerID) }
 	a.Dialog = s.confirm(title, s.Lang.Tr(phrase.DeviceRemoveSure), phrase.Remove, remove)
+	a.Dialog.Notes = []string{s.Lang.Tr(phrase.DeviceRemoveLate), s.Lang.Tr(phrase.DeviceRemoveAdmin)}
 	return a
 }
 

@@ -9,6 +9,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/text/userinput"
 	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/roster"
 )
@@ -17,7 +18,10 @@ import (
 const nobody = " "
 
 // Continue offers to continue the group r in a successor, without the computers that the reader chooses.
-func (s Set) Continue(r *chat.Room) Action {
+func (s Set) Continue(r *chat.Room) Action { return s.continueWithout(r, "") }
+
+// continueWithout is like Continue, with the computer of a node id ticked in advance.
+func (s Set) continueWithout(r *chat.Room, lost string) Action {
 	node := capability.Of(s.Node).Extended
 	if node == nil || r.Private() || !roomtext.MayWrite(r) || r.Members < 2 {
 		return Action{}
@@ -28,16 +32,29 @@ func (s Set) Continue(r *chat.Room) Action {
 		if err != nil {
 			return nil, err
 		}
-		computers := s.computersField(members)
-		d := &Dialog{Title: s.Lang.Tr(phrase.ContinueRoom), Text: s.Lang.Tr(phrase.ContinueAbout), Fields: []Field{computers}}
+		computers := s.computersField(members, lost)
+		example := locale.Args{"Time": s.Now().Format("2006-01-02 15:04")}
+		lostSince := Field{ID: "lost-since", Kind: Text, Label: s.Lang.Tr(phrase.LostSince), About: s.Lang.Tr(phrase.LostSinceHint, example)}
+		d := &Dialog{
+			Title:  s.Lang.Tr(phrase.ContinueRoom),
+			Text:   s.Lang.Tr(phrase.ContinueAbout),
+			Fields: []Field{computers, lostSince},
+			Notes:  []string{s.Lang.Tr(phrase.LostSinceAbout)},
+		}
 		if len(s.codesOf(ctx, room)) > 0 {
-			d.Notes = []string{s.Lang.Tr(phrase.ContinueCodes)}
+			d.Notes = append(d.Notes, s.Lang.Tr(phrase.ContinueCodes))
 		}
 		d.Submit = s.submit(phrase.ContinueSubmit, func(ctx context.Context, v Values) (Result, error) {
 			if chosen := v[computers.ID]; len(chosen) == 0 || len(chosen) > 1 && slices.Contains(chosen, nobody) {
 				return Result{}, chat.Errorf(chat.CodeInvalid, "Tick either the computers to leave behind, or “Nobody”.")
 			}
-			successor, err := node.ContinueRoom(ctx, s.continueOptions(room, &computers, v[computers.ID]))
+			since, err := userinput.PastMoment(v.Get(lostSince.ID), s.Now())
+			if err != nil {
+				return Result{}, err
+			}
+			o := s.continueOptions(room, &computers, v[computers.ID])
+			o.LostSince = since
+			successor, err := node.ContinueRoom(ctx, o)
 			return Result{Room: successor.ID}, err
 		})
 		return d, nil
@@ -46,7 +63,7 @@ func (s Set) Continue(r *chat.Room) Action {
 }
 
 // computersField lists the other members' computers by node id, because a person may have lost only one of several.
-func (s Set) computersField(members []chat.Member) Field {
+func (s Set) computersField(members []chat.Member, lost string) Field {
 	f := Field{ID: "without", Kind: Many, Label: s.Lang.Tr(phrase.ContinueWithout)}
 	for i := range members {
 		m := &members[i]
@@ -54,7 +71,8 @@ func (s Set) computersField(members []chat.Member) Field {
 			continue
 		}
 		label := markup.VisibleLine(chat.ComputerName(m.Title, m.Name))
-		f.Options = append(f.Options, Option{Key: m.Name, Label: label, Below: roster.MemberCard(s.Lang, m).Below})
+		below := roster.MemberCard(s.Lang, m).Below
+		f.Options = append(f.Options, Option{Key: m.Name, Label: label, Below: below, Chosen: m.Name == lost})
 	}
 	f.Options = append(f.Options, Option{Key: nobody, Label: s.Lang.Tr(phrase.ContinueNobody)})
 	return f

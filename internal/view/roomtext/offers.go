@@ -21,6 +21,9 @@ func OfferText(lang locale.Language, o *chat.Offer) string {
 		text = phrase.OfferToAll
 	}
 	text = lang.Tr(text, locale.Args{"Name": markup.VisibleLine(o.By), "Names": markup.VisibleLine(lang.Names(o.LeftOut))})
+	if o.Included && !o.LostSince.IsZero() {
+		text += " " + lang.Tr(phrase.OfferLostSince, locale.Args{"Time": lang.FullTime(o.LostSince)})
+	}
 	if o.Included && len(o.Removed) > 0 {
 		text += " " + lang.Tr(phrase.OfferHasRemoved, locale.Args{"Names": markup.VisibleLine(lang.Names(o.Removed))})
 	}

@@ -135,7 +135,7 @@ func (t *roomCards) read(ctx context.Context, b *board) error {
 			continue
 		}
 		final = final && row.Index > 0
-		if t.room.View().IsAfterLeavingBehind(row) {
+		if t.room.View().IsDisowned(row.ID.Origin.Device, row.WallMS) {
 			b.noteDisowned(row)
 			continue
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 // IsCutOff reports whether d is a member of a successor of old, and a device that was left behind has removed it from old since
-// the offer. Such a device is still served the entries and the keys of old.
+// its loss. Such a device is still served the entries and the keys of old.
 func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, d ordering.DeviceKey) bool {
 	v := old.View()
 	keepsDevice := func(id ordering.RoomID) bool {

@@ -282,12 +282,12 @@ func (ls *lines) appointsOwnDevice(e *ordering.Entry) bool {
 }
 
 // quiet reports whether e should not count as unread: it is not a message, predates this node's joining, or
-// was written by the node's own person, by a blocked person or on a device that was left behind.
+// was written by the node's own person, by a blocked person or on a lost device that was left behind.
 func (ls *lines) quiet(e *ordering.Entry) bool {
 	if e.Kind.Known() && !e.Kind.Said() || ls.isHistory(e) {
 		return true
 	}
-	if len(ls.followed) > 0 && ls.View() != nil && ls.View().HasLeftBehind(e.Origin.Device) {
+	if len(ls.followed) > 0 && ls.View() != nil && ls.View().IsDisowned(e.Origin.Device, e.WallMS) {
 		return true
 	}
 	own, _ := ls.ownProfile() // a linked device can write before this one knows that a request is accepted

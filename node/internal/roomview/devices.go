@@ -27,10 +27,10 @@ func (v *View) IsAfterUnlinking(line *storage.Row) bool {
 	return isUnlinked && line.WallMS > unlinkedAtMS
 }
 
-// MayBeByFinder reports whether a line was written after its device was unlinked or left behind. Such a device
-// may be lost or stolen, so the line may not be by the person whose key has signed it.
+// MayBeByFinder reports whether a line was written after its device was unlinked or lost. Somebody else
+// may have that device, so the line may not be by the person whose key has signed it.
 func (v *View) MayBeByFinder(line *storage.Row) bool {
-	return v.IsAfterUnlinking(line) || v.IsAfterLeavingBehind(line)
+	return v.IsAfterUnlinking(line) || v.IsDisowned(line.ID.Origin.Device, line.WallMS)
 }
 
 // RemovedByConsent reports whether a linked device has unlinked this one. It also covers a device that was

@@ -4,6 +4,7 @@ import (
 	"crypto/ed25519"
 	"encoding/base64"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/ordering"
@@ -15,8 +16,8 @@ type Offer struct {
 	Successor ordering.RoomID
 	Without   []ordering.DeviceKey // the devices that the author has chosen to leave behind
 	Kept      []ordering.DeviceKey // the devices that the author has admitted to the successor
-	Seen      ordering.Vector      // the entries of the devices in Without that the author had
 	WallMS    int64                // when the offer was made
+	LostMS    int64                // since when others may have the devices in Without; at most WallMS
 
 	By      ordering.DeviceKey // the author
 	Via     ordering.DeviceKey // the follower that has passed the offer on, or zero if the room has its line
@@ -29,8 +30,8 @@ type Offer struct {
 func (o *Offer) Sign(key ed25519.PrivateKey, room ordering.RoomID) string {
 	var out ordering.Encoder
 	out.U64(uint64(o.WallMS))
+	out.U64(uint64(o.LostMS))
 	out.Raw(o.Successor[:])
-	out.Vector(o.Seen)
 	out.U16(uint16(len(o.Without)))
 	for _, d := range slices.Concat(o.Without, o.Kept) {
 		out.Raw(d[:])
@@ -56,8 +57,8 @@ func ParseOffer(text string, author ordering.DeviceKey, room ordering.RoomID) (O
 	}
 	in := ordering.Decoder{B: fields}
 	o := Offer{By: author, Text: text, WallMS: int64(in.U64())}
+	o.LostMS = min(int64(in.U64()), o.WallMS)
 	in.Fill(o.Successor[:])
-	o.Seen = in.Vector()
 	without := int(in.U16())
 	var devices []ordering.DeviceKey
 	for len(in.B) > 0 && in.Err == nil {
@@ -70,9 +71,9 @@ func ParseOffer(text string, author ordering.DeviceKey, room ordering.RoomID) (O
 	return o, true
 }
 
-// Disowns reports whether a line is by a device that the offer leaves behind, and was unknown to the offer's author.
-func (o *Offer) Disowns(line ordering.EntryID) bool {
-	return slices.Contains(o.Without, line.Origin.Device) && line.Seq > o.Seen[line.Origin]
+// Disowns reports whether the offer leaves d behind, and says that d was already lost at wallMS.
+func (o *Offer) Disowns(d ordering.DeviceKey, wallMS int64) bool {
+	return slices.Contains(o.Without, d) && wallMS > o.LostMS
 }
 
 // IsContinued reports whether the user has followed an offer, so that a successor stands for this room.
@@ -128,18 +129,18 @@ func (v *View) FindLeftBehind() map[ordering.DeviceKey]bool {
 // HasLeftBehind reports whether the user has followed an offer that leaves d behind.
 func (v *View) HasLeftBehind(d ordering.DeviceKey) bool { return v.LeftBehind[d] }
 
-// IsAfterLeavingBehind reports whether an offer that the user has followed disowns a line. Its device may be stolen, so such a
-// line must not change the messages and cards that the successor shows.
-func (v *View) IsAfterLeavingBehind(line *storage.Row) bool {
+// IsDisowned reports whether an offer that the user has followed disowns what d wrote at wallMS. The device may be stolen, so
+// such a line must not change the messages and cards that the successor shows.
+func (v *View) IsDisowned(d ordering.DeviceKey, wallMS int64) bool {
 	return slices.ContainsFunc(v.Offers, func(o Offer) bool {
-		return slices.Contains(v.Followed, o.Successor) && o.Disowns(line.ID)
+		return slices.Contains(v.Followed, o.Successor) && o.Disowns(d, wallMS)
 	})
 }
 
 // MayBeDisowned reports whether an offer that the user can still follow disowns a line.
 func (v *View) MayBeDisowned(line *storage.Row) bool {
 	return !v.IsContinued() && slices.ContainsFunc(v.Offers, func(o Offer) bool {
-		return slices.Contains(o.Kept, v.Origin.Device) && o.Disowns(line.ID)
+		return slices.Contains(o.Kept, v.Origin.Device) && o.Disowns(line.ID.Origin.Device, line.WallMS)
 	})
 }
 
@@ -161,19 +162,28 @@ func (v *View) OpenOffers() (open []chat.Offer) {
 			LeftOut:   v.computersMissingFrom(o.Kept),
 			Included:  slices.Contains(o.Kept, v.Origin.Device),
 			Removed:   v.removedBefore(o),
+			LostSince: o.lostSince(),
 		})
 	}
 	return open
 }
 
-// WasRemovedBefore reports whether an administrator's removal of d is dated before an offer. The offer's author may have missed
-// that removal, and a device that the offer leaves behind may have written it before the device was lost.
-func (v *View) WasRemovedBefore(d ordering.DeviceKey, o *Offer) bool {
-	removedAtMS, isRemoved := v.RemovedAtMS[d]
-	return isRemoved && removedAtMS < o.WallMS
+// lostSince returns the value of [chat.Offer.LostSince].
+func (o *Offer) lostSince() time.Time {
+	if o.LostMS == o.WallMS {
+		return time.Time{}
+	}
+	return time.UnixMilli(o.LostMS).UTC()
 }
 
-// removedBefore names the other devices that an offer includes, although they were removed before it.
+// WasRemovedBefore reports whether an administrator's removal of d is dated before the loss that an offer states. The offer's
+// author may have missed that removal.
+func (v *View) WasRemovedBefore(d ordering.DeviceKey, o *Offer) bool {
+	removedAtMS, isRemoved := v.RemovedAtMS[d]
+	return isRemoved && removedAtMS <= o.LostMS
+}
+
+// removedBefore names the other devices that an offer includes, although they were removed before the loss.
 func (v *View) removedBefore(o *Offer) (names []string) {
 	for _, d := range o.Kept {
 		if d != v.Origin.Device && v.WasRemovedBefore(d, o) {

@@ -48,7 +48,7 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 		add(chat.WarnLateRefusal, v.Room.With.Called())
 	}
 	add(chat.WarnLeftBehind, rp.ownersOfLeftBehind(v)...)
-	return all
+	return append(all, rp.successorWarnings(v)...)
 }
 
 // ownersOfLeftBehind names the people in a room whose computer another group has left behind. In a group that ends after
