@@ -52,3 +52,14 @@ func TestAMailboxAtAHomeWithUPnPReportsItsPublicAddressAtOnce(t *testing.T) {
 		t.Errorf("the addresses are %v", addrs)
 	}
 }
+
+func TestARouterThatSpeaksOnlyPCPForwardsThePort(t *testing.T) {
+	t.Parallel()
+	w := newInternet(t)
+	ana, ben := w.home("ana", upnpHome), w.home("ben", plainHome)
+	const withoutSSDPAndNATPMP = `add rule inet filter input udp dport 1900 drop
+add rule inet filter input udp dport 5351 @th,64,8 0 drop`
+	run(t, withoutSSDPAndNATPMP, "ip", "netns", "exec", ana.routers[0], "nft", "-f", "-")
+	ben.up("--join", ana.up("--bootstrap").Invite)
+	ben.joined()
+}

@@ -27,14 +27,10 @@ func newLease(r router, ports []port) *lease {
 	return &lease{router: r, ports: ports, granted: map[port]uint16{}}
 }
 
-// renew reads the external IP address, and creates or extends the mappings. It fails unless some port is mapped.
+// renew creates or extends the mappings, and reads the external IP address. It fails unless some port is mapped.
 func (l *lease) renew(ctx context.Context) (err error) {
 	requests, cancel := context.WithTimeout(ctx, renewTimeout)
 	defer cancel()
-	l.ip, err = l.router.externalIP(requests)
-	if err != nil {
-		return fmt.Errorf("nat: read the external address: %w", err)
-	}
 	var refusals error
 	for _, p := range l.ports {
 		external, err := l.request(requests, p)
@@ -49,6 +45,10 @@ func (l *lease) renew(ctx context.Context) (err error) {
 	}
 	if len(l.granted) == 0 {
 		return refusals
+	}
+	l.ip, err = l.router.externalIP(requests)
+	if err != nil {
+		return fmt.Errorf("nat: read the external address: %w", err)
 	}
 	return nil
 }

@@ -30,8 +30,8 @@ const (
 	maxAwait    = 3 * time.Second        // how long Await waits for a router that has answered
 )
 
-// PortMap asks the router to forward the node's ports, by UPnP or NAT-PMP. It replaces libp2p's manager, which asks
-// for a new random port at each start, and so invalidates invites and stored addresses. It implements
+// PortMap asks the router to forward the node's ports, by UPnP, PCP or NAT-PMP. It replaces libp2p's manager, which
+// asks for a new random port at each start, and so invalidates invites and stored addresses. It implements
 // basichost.NATManager.
 type PortMap struct {
 	log   *slog.Logger

@@ -98,3 +98,39 @@ func TestSearchReplyMustComeFromALocalRouterAndLeadToIt(t *testing.T) {
 		}
 	}
 }
+
+func TestOddDescriptionsLeadToThePublicService(t *testing.T) {
+	const standard = "urn:schemas-upnp-org:service:WANIPConnection:1"
+	for name, c := range map[string]struct {
+		encoding, serviceType string
+		controls              []string
+	}{
+		"another encoding":      {"GBK", standard, []string{"/1.2.3.4"}},
+		"a false encoding":      {"utf-8", standard, []string{"/1.2.3.4"}},
+		"a legacy service name": {"utf-8", "urn:dslforum-org:service:WANPPPConnection:1", []string{"/1.2.3.4"}},
+		"the internet is last":  {"utf-8", standard, []string{"/", "/10.9.9.9", "/1.2.3.4"}},
+	} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			fmt.Fprintf(w, `<?xml version="1.0" encoding="%s"?>`, c.encoding)
+			if r.Method == http.MethodGet {
+				fmt.Fprint(w, "<root><device><friendlyName>\xc2\xb7\xd3\xc9</friendlyName><serviceList>")
+				for _, control := range c.controls {
+					fmt.Fprintf(w, "<service><serviceType>%s</serviceType><controlURL>%s</controlURL></service>", c.serviceType, control)
+				}
+				fmt.Fprint(w, "</serviceList></device></root>")
+			} else if strings.HasPrefix(r.Header.Get("SOAPAction"), `"`+c.serviceType+"#") {
+				fmt.Fprintf(w, envelopeFormat, "<r><NewExternalIPAddress>"+r.URL.Path[1:]+"</NewExternalIPAddress></r>")
+			}
+		}))
+		t.Cleanup(server.Close)
+		location, _ := url.Parse(server.URL)
+		r := openUPnP(t.Context(), location, netip.MustParseAddr("192.168.1.2"))
+		if r == nil {
+			t.Errorf("%s: no router", name)
+			continue
+		}
+		if ip, err := r.externalIP(t.Context()); ip.String() != "1.2.3.4" {
+			t.Errorf("%s: address %s, error %v", name, ip, err)
+		}
+	}
+}
