@@ -28,6 +28,15 @@ const (
 // IsOff reports whether the search could be turned on.
 func (s InternetState) IsOff() bool { return s == InternetUnasked || s == InternetOff }
 
+// Announcements says how well the public DHT stores the addresses that a node announces to its absent members and to the
+// holders of its invites.
+type Announcements struct {
+	Needed int `json:"needed"`
+	Stored int `json:"stored"` // those that enough of the closest DHT nodes have accepted
+	// Fewest is the lowest number of such nodes among the stored announcements.
+	Fewest int `json:"fewest_nodes"`
+}
+
 // LinkReach says from where a link works.
 type LinkReach struct {
 	Scope    LinkScope

@@ -46,6 +46,8 @@ type Status struct {
 	Warnings []Warning      // node-wide warnings first, then per room
 	Mailbox  *MailboxStatus // nil unless the node is a mailbox
 
+	Announcements Announcements
+
 	Unconverted int // see Space.Unconverted
 }
 

@@ -189,6 +189,17 @@ func (n *Network) Internet() InternetState {
 	return InternetStarting
 }
 
+// Announcements says how well the public DHT stores the announcements of this node.
+type Announcements = rendezvous.Announcements
+
+// Announcements returns the zero value while the search is off.
+func (n *Network) Announcements() Announcements {
+	if n.Internet() == InternetOff {
+		return Announcements{}
+	}
+	return n.internet.finder.Announcements()
+}
+
 // OutOfReach returns the devices that are online, but cannot be reached. Config.CausesChanged reports changes.
 func (n *Network) OutOfReach() map[ordering.DeviceKey]Sighting {
 	ownRandomPorts := n.Internet() == InternetRandomPorts

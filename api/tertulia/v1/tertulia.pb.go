@@ -11110,7 +11110,8 @@ type StatusResponse struct {
 	// Percentage remaining of the migration of messages from an earlier version; 0 if none is running.
 	Unconverted int64 `protobuf:"varint,32,opt,name=unconverted,proto3" json:"unconverted,omitempty"`
 	// As in ViewResponse.
-	Internet      string `protobuf:"bytes,33,opt,name=internet,proto3" json:"internet,omitempty"`
+	Internet      string         `protobuf:"bytes,33,opt,name=internet,proto3" json:"internet,omitempty"`
+	Announcements *Announcements `protobuf:"bytes,34,opt,name=announcements,proto3" json:"announcements,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11264,6 +11265,77 @@ func (x *StatusResponse) GetInternet() string {
 	return ""
 }
 
+func (x *StatusResponse) GetAnnouncements() *Announcements {
+	if x != nil {
+		return x.Announcements
+	}
+	return nil
+}
+
+// Announcements says how well the public DHT stores the addresses that a node announces to its absent members and to the
+// holders of its invites.
+type Announcements struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Needed int64                  `protobuf:"varint,1,opt,name=needed,proto3" json:"needed,omitempty"`
+	// Those that enough of the closest DHT nodes have accepted.
+	Stored int64 `protobuf:"varint,2,opt,name=stored,proto3" json:"stored,omitempty"`
+	// The lowest number of such nodes among the stored announcements.
+	FewestNodes   int64 `protobuf:"varint,3,opt,name=fewest_nodes,json=fewestNodes,proto3" json:"fewest_nodes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Announcements) Reset() {
+	*x = Announcements{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Announcements) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Announcements) ProtoMessage() {}
+
+func (x *Announcements) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Announcements.ProtoReflect.Descriptor instead.
+func (*Announcements) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
+}
+
+func (x *Announcements) GetNeeded() int64 {
+	if x != nil {
+		return x.Needed
+	}
+	return 0
+}
+
+func (x *Announcements) GetStored() int64 {
+	if x != nil {
+		return x.Stored
+	}
+	return 0
+}
+
+func (x *Announcements) GetFewestNodes() int64 {
+	if x != nil {
+		return x.FewestNodes
+	}
+	return 0
+}
+
 // Warning is something that an administrator should know.
 type Warning struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -11322,7 +11394,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11334,7 +11406,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11347,7 +11419,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
 }
 
 func (x *Warning) GetKind() string {
@@ -11540,7 +11612,7 @@ type ViewRequest struct {
 
 func (x *ViewRequest) Reset() {
 	*x = ViewRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11552,7 +11624,7 @@ func (x *ViewRequest) String() string {
 func (*ViewRequest) ProtoMessage() {}
 
 func (x *ViewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11565,7 +11637,7 @@ func (x *ViewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewRequest.ProtoReflect.Descriptor instead.
 func (*ViewRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
 }
 
 type ViewResponse struct {
@@ -11597,7 +11669,7 @@ type ViewResponse struct {
 
 func (x *ViewResponse) Reset() {
 	*x = ViewResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11609,7 +11681,7 @@ func (x *ViewResponse) String() string {
 func (*ViewResponse) ProtoMessage() {}
 
 func (x *ViewResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11622,7 +11694,7 @@ func (x *ViewResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewResponse.ProtoReflect.Descriptor instead.
 func (*ViewResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
 }
 
 func (x *ViewResponse) GetNodeId() string {
@@ -11724,7 +11796,7 @@ type ChangesRequest struct {
 
 func (x *ChangesRequest) Reset() {
 	*x = ChangesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11736,7 +11808,7 @@ func (x *ChangesRequest) String() string {
 func (*ChangesRequest) ProtoMessage() {}
 
 func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11749,7 +11821,7 @@ func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesRequest.ProtoReflect.Descriptor instead.
 func (*ChangesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
 }
 
 type ChangesResponse struct {
@@ -11767,7 +11839,7 @@ type ChangesResponse struct {
 
 func (x *ChangesResponse) Reset() {
 	*x = ChangesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11779,7 +11851,7 @@ func (x *ChangesResponse) String() string {
 func (*ChangesResponse) ProtoMessage() {}
 
 func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11792,7 +11864,7 @@ func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesResponse.ProtoReflect.Descriptor instead.
 func (*ChangesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
 }
 
 func (x *ChangesResponse) GetAll() bool {
@@ -11833,7 +11905,7 @@ type PageRequest struct {
 
 func (x *PageRequest) Reset() {
 	*x = PageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11845,7 +11917,7 @@ func (x *PageRequest) String() string {
 func (*PageRequest) ProtoMessage() {}
 
 func (x *PageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11858,7 +11930,7 @@ func (x *PageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageRequest.ProtoReflect.Descriptor instead.
 func (*PageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
 }
 
 func (x *PageRequest) GetRoom() string {
@@ -11915,7 +11987,7 @@ type PageResponse struct {
 
 func (x *PageResponse) Reset() {
 	*x = PageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11927,7 +11999,7 @@ func (x *PageResponse) String() string {
 func (*PageResponse) ProtoMessage() {}
 
 func (x *PageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11940,7 +12012,7 @@ func (x *PageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageResponse.ProtoReflect.Descriptor instead.
 func (*PageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
 }
 
 func (x *PageResponse) GetMessages() []*Message {
@@ -11982,7 +12054,7 @@ type SinceRequest struct {
 
 func (x *SinceRequest) Reset() {
 	*x = SinceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11994,7 +12066,7 @@ func (x *SinceRequest) String() string {
 func (*SinceRequest) ProtoMessage() {}
 
 func (x *SinceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12007,7 +12079,7 @@ func (x *SinceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceRequest.ProtoReflect.Descriptor instead.
 func (*SinceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
 }
 
 func (x *SinceRequest) GetRoom() string {
@@ -12040,7 +12112,7 @@ type SinceResponse struct {
 
 func (x *SinceResponse) Reset() {
 	*x = SinceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12052,7 +12124,7 @@ func (x *SinceResponse) String() string {
 func (*SinceResponse) ProtoMessage() {}
 
 func (x *SinceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12065,7 +12137,7 @@ func (x *SinceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceResponse.ProtoReflect.Descriptor instead.
 func (*SinceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
 }
 
 func (x *SinceResponse) GetMessages() []*Message {
@@ -12087,7 +12159,7 @@ type FinalsRequest struct {
 
 func (x *FinalsRequest) Reset() {
 	*x = FinalsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12099,7 +12171,7 @@ func (x *FinalsRequest) String() string {
 func (*FinalsRequest) ProtoMessage() {}
 
 func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12112,7 +12184,7 @@ func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsRequest.ProtoReflect.Descriptor instead.
 func (*FinalsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
 }
 
 func (x *FinalsRequest) GetRoom() string {
@@ -12145,7 +12217,7 @@ type FinalsResponse struct {
 
 func (x *FinalsResponse) Reset() {
 	*x = FinalsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12157,7 +12229,7 @@ func (x *FinalsResponse) String() string {
 func (*FinalsResponse) ProtoMessage() {}
 
 func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12170,7 +12242,7 @@ func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsResponse.ProtoReflect.Descriptor instead.
 func (*FinalsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
 }
 
 func (x *FinalsResponse) GetMessages() []*Message {
@@ -12189,7 +12261,7 @@ type SetUsernameRequest struct {
 
 func (x *SetUsernameRequest) Reset() {
 	*x = SetUsernameRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12201,7 +12273,7 @@ func (x *SetUsernameRequest) String() string {
 func (*SetUsernameRequest) ProtoMessage() {}
 
 func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12214,7 +12286,7 @@ func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameRequest.ProtoReflect.Descriptor instead.
 func (*SetUsernameRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
 }
 
 func (x *SetUsernameRequest) GetUsername() string {
@@ -12232,7 +12304,7 @@ type SetUsernameResponse struct {
 
 func (x *SetUsernameResponse) Reset() {
 	*x = SetUsernameResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12244,7 +12316,7 @@ func (x *SetUsernameResponse) String() string {
 func (*SetUsernameResponse) ProtoMessage() {}
 
 func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12257,7 +12329,7 @@ func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameResponse.ProtoReflect.Descriptor instead.
 func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
 }
 
 type SetPortraitRequest struct {
@@ -12271,7 +12343,7 @@ type SetPortraitRequest struct {
 
 func (x *SetPortraitRequest) Reset() {
 	*x = SetPortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12283,7 +12355,7 @@ func (x *SetPortraitRequest) String() string {
 func (*SetPortraitRequest) ProtoMessage() {}
 
 func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12296,7 +12368,7 @@ func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitRequest.ProtoReflect.Descriptor instead.
 func (*SetPortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
 }
 
 func (x *SetPortraitRequest) GetUsername() string {
@@ -12321,7 +12393,7 @@ type SetPortraitResponse struct {
 
 func (x *SetPortraitResponse) Reset() {
 	*x = SetPortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12333,7 +12405,7 @@ func (x *SetPortraitResponse) String() string {
 func (*SetPortraitResponse) ProtoMessage() {}
 
 func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12346,7 +12418,7 @@ func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitResponse.ProtoReflect.Descriptor instead.
 func (*SetPortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
 }
 
 type PortraitRequest struct {
@@ -12359,7 +12431,7 @@ type PortraitRequest struct {
 
 func (x *PortraitRequest) Reset() {
 	*x = PortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12371,7 +12443,7 @@ func (x *PortraitRequest) String() string {
 func (*PortraitRequest) ProtoMessage() {}
 
 func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12384,7 +12456,7 @@ func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitRequest.ProtoReflect.Descriptor instead.
 func (*PortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
 }
 
 func (x *PortraitRequest) GetPerson() string {
@@ -12403,7 +12475,7 @@ type PortraitResponse struct {
 
 func (x *PortraitResponse) Reset() {
 	*x = PortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12415,7 +12487,7 @@ func (x *PortraitResponse) String() string {
 func (*PortraitResponse) ProtoMessage() {}
 
 func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12428,7 +12500,7 @@ func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitResponse.ProtoReflect.Descriptor instead.
 func (*PortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
 }
 
 func (x *PortraitResponse) GetJpeg() []byte {
@@ -12453,7 +12525,7 @@ type PortraitInfo struct {
 
 func (x *PortraitInfo) Reset() {
 	*x = PortraitInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12465,7 +12537,7 @@ func (x *PortraitInfo) String() string {
 func (*PortraitInfo) ProtoMessage() {}
 
 func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12478,7 +12550,7 @@ func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitInfo.ProtoReflect.Descriptor instead.
 func (*PortraitInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
 }
 
 func (x *PortraitInfo) GetPerson() string {
@@ -12517,7 +12589,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12529,7 +12601,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12542,7 +12614,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -12581,7 +12653,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12593,7 +12665,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12606,7 +12678,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
 }
 
 type ExportRequest struct {
@@ -12622,7 +12694,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12634,7 +12706,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12647,7 +12719,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -12683,7 +12755,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12695,7 +12767,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12708,7 +12780,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -12737,7 +12809,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12749,7 +12821,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12762,7 +12834,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -12790,7 +12862,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12802,7 +12874,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12815,7 +12887,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -12840,7 +12912,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12852,7 +12924,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12865,7 +12937,7 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
 }
 
 type EventsResponse struct {
@@ -12896,7 +12968,7 @@ type EventsResponse struct {
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12908,7 +12980,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12921,7 +12993,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -13040,7 +13112,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13052,7 +13124,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13065,7 +13137,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -13084,7 +13156,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13096,7 +13168,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13109,7 +13181,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -13153,7 +13225,7 @@ type PhoneAddress struct {
 
 func (x *PhoneAddress) Reset() {
 	*x = PhoneAddress{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13165,7 +13237,7 @@ func (x *PhoneAddress) String() string {
 func (*PhoneAddress) ProtoMessage() {}
 
 func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13178,7 +13250,7 @@ func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhoneAddress.ProtoReflect.Descriptor instead.
 func (*PhoneAddress) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *PhoneAddress) GetId() string {
@@ -13295,7 +13367,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13307,7 +13379,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13320,7 +13392,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
 }
 
 func (x *Visitor) GetPerson() *Person {
@@ -13374,7 +13446,7 @@ type OpenPhonesRequest struct {
 
 func (x *OpenPhonesRequest) Reset() {
 	*x = OpenPhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13386,7 +13458,7 @@ func (x *OpenPhonesRequest) String() string {
 func (*OpenPhonesRequest) ProtoMessage() {}
 
 func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13399,7 +13471,7 @@ func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesRequest.ProtoReflect.Descriptor instead.
 func (*OpenPhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *OpenPhonesRequest) GetRoom() string {
@@ -13453,7 +13525,7 @@ type OpenPhonesResponse struct {
 
 func (x *OpenPhonesResponse) Reset() {
 	*x = OpenPhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13465,7 +13537,7 @@ func (x *OpenPhonesResponse) String() string {
 func (*OpenPhonesResponse) ProtoMessage() {}
 
 func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13478,7 +13550,7 @@ func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesResponse.ProtoReflect.Descriptor instead.
 func (*OpenPhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
 }
 
 func (x *OpenPhonesResponse) GetAddress() *PhoneAddress {
@@ -13496,7 +13568,7 @@ type ListPhoneAddressesRequest struct {
 
 func (x *ListPhoneAddressesRequest) Reset() {
 	*x = ListPhoneAddressesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13508,7 +13580,7 @@ func (x *ListPhoneAddressesRequest) String() string {
 func (*ListPhoneAddressesRequest) ProtoMessage() {}
 
 func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13521,7 +13593,7 @@ func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesRequest.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
 }
 
 type ListPhoneAddressesResponse struct {
@@ -13533,7 +13605,7 @@ type ListPhoneAddressesResponse struct {
 
 func (x *ListPhoneAddressesResponse) Reset() {
 	*x = ListPhoneAddressesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13545,7 +13617,7 @@ func (x *ListPhoneAddressesResponse) String() string {
 func (*ListPhoneAddressesResponse) ProtoMessage() {}
 
 func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13558,7 +13630,7 @@ func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesResponse.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *ListPhoneAddressesResponse) GetAddresses() []*PhoneAddress {
@@ -13577,7 +13649,7 @@ type RevokePhonesRequest struct {
 
 func (x *RevokePhonesRequest) Reset() {
 	*x = RevokePhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13589,7 +13661,7 @@ func (x *RevokePhonesRequest) String() string {
 func (*RevokePhonesRequest) ProtoMessage() {}
 
 func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13602,7 +13674,7 @@ func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesRequest.ProtoReflect.Descriptor instead.
 func (*RevokePhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
 }
 
 func (x *RevokePhonesRequest) GetId() string {
@@ -13620,7 +13692,7 @@ type RevokePhonesResponse struct {
 
 func (x *RevokePhonesResponse) Reset() {
 	*x = RevokePhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13632,7 +13704,7 @@ func (x *RevokePhonesResponse) String() string {
 func (*RevokePhonesResponse) ProtoMessage() {}
 
 func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13645,7 +13717,7 @@ func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesResponse.ProtoReflect.Descriptor instead.
 func (*RevokePhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
 }
 
 // Claim reports that a new browser asks to continue as a phone user.
@@ -13661,7 +13733,7 @@ type Claim struct {
 
 func (x *Claim) Reset() {
 	*x = Claim{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13673,7 +13745,7 @@ func (x *Claim) String() string {
 func (*Claim) ProtoMessage() {}
 
 func (x *Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13686,7 +13758,7 @@ func (x *Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Claim.ProtoReflect.Descriptor instead.
 func (*Claim) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
 }
 
 func (x *Claim) GetName() string {
@@ -13722,7 +13794,7 @@ type ConfirmClaimRequest struct {
 
 func (x *ConfirmClaimRequest) Reset() {
 	*x = ConfirmClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13734,7 +13806,7 @@ func (x *ConfirmClaimRequest) String() string {
 func (*ConfirmClaimRequest) ProtoMessage() {}
 
 func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13747,7 +13819,7 @@ func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
 }
 
 func (x *ConfirmClaimRequest) GetRoom() string {
@@ -13779,7 +13851,7 @@ type ConfirmClaimResponse struct {
 
 func (x *ConfirmClaimResponse) Reset() {
 	*x = ConfirmClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13791,7 +13863,7 @@ func (x *ConfirmClaimResponse) String() string {
 func (*ConfirmClaimResponse) ProtoMessage() {}
 
 func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13804,7 +13876,7 @@ func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
 }
 
 type SignOutRequest struct {
@@ -13820,7 +13892,7 @@ type SignOutRequest struct {
 
 func (x *SignOutRequest) Reset() {
 	*x = SignOutRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13832,7 +13904,7 @@ func (x *SignOutRequest) String() string {
 func (*SignOutRequest) ProtoMessage() {}
 
 func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13845,7 +13917,7 @@ func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutRequest.ProtoReflect.Descriptor instead.
 func (*SignOutRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *SignOutRequest) GetRoom() string {
@@ -13877,7 +13949,7 @@ type SignOutResponse struct {
 
 func (x *SignOutResponse) Reset() {
 	*x = SignOutResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13889,7 +13961,7 @@ func (x *SignOutResponse) String() string {
 func (*SignOutResponse) ProtoMessage() {}
 
 func (x *SignOutResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13902,7 +13974,7 @@ func (x *SignOutResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutResponse.ProtoReflect.Descriptor instead.
 func (*SignOutResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
 }
 
 type RefuseClaimRequest struct {
@@ -13915,7 +13987,7 @@ type RefuseClaimRequest struct {
 
 func (x *RefuseClaimRequest) Reset() {
 	*x = RefuseClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13927,7 +13999,7 @@ func (x *RefuseClaimRequest) String() string {
 func (*RefuseClaimRequest) ProtoMessage() {}
 
 func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13940,7 +14012,7 @@ func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimRequest.ProtoReflect.Descriptor instead.
 func (*RefuseClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
 }
 
 func (x *RefuseClaimRequest) GetRoom() string {
@@ -13965,7 +14037,7 @@ type RefuseClaimResponse struct {
 
 func (x *RefuseClaimResponse) Reset() {
 	*x = RefuseClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13977,7 +14049,7 @@ func (x *RefuseClaimResponse) String() string {
 func (*RefuseClaimResponse) ProtoMessage() {}
 
 func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13990,7 +14062,7 @@ func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimResponse.ProtoReflect.Descriptor instead.
 func (*RefuseClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
 }
 
 type MergePeopleRequest struct {
@@ -14006,7 +14078,7 @@ type MergePeopleRequest struct {
 
 func (x *MergePeopleRequest) Reset() {
 	*x = MergePeopleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14018,7 +14090,7 @@ func (x *MergePeopleRequest) String() string {
 func (*MergePeopleRequest) ProtoMessage() {}
 
 func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14031,7 +14103,7 @@ func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleRequest.ProtoReflect.Descriptor instead.
 func (*MergePeopleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
 }
 
 func (x *MergePeopleRequest) GetRoom() string {
@@ -14063,7 +14135,7 @@ type MergePeopleResponse struct {
 
 func (x *MergePeopleResponse) Reset() {
 	*x = MergePeopleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14075,7 +14147,7 @@ func (x *MergePeopleResponse) String() string {
 func (*MergePeopleResponse) ProtoMessage() {}
 
 func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14088,7 +14160,7 @@ func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleResponse.ProtoReflect.Descriptor instead.
 func (*MergePeopleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
 }
 
 type OfferInstallersRequest struct {
@@ -14101,7 +14173,7 @@ type OfferInstallersRequest struct {
 
 func (x *OfferInstallersRequest) Reset() {
 	*x = OfferInstallersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14113,7 +14185,7 @@ func (x *OfferInstallersRequest) String() string {
 func (*OfferInstallersRequest) ProtoMessage() {}
 
 func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14126,7 +14198,7 @@ func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersRequest.ProtoReflect.Descriptor instead.
 func (*OfferInstallersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
 }
 
 func (x *OfferInstallersRequest) GetFolder() string {
@@ -14146,7 +14218,7 @@ type OfferInstallersResponse struct {
 
 func (x *OfferInstallersResponse) Reset() {
 	*x = OfferInstallersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14158,7 +14230,7 @@ func (x *OfferInstallersResponse) String() string {
 func (*OfferInstallersResponse) ProtoMessage() {}
 
 func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14171,7 +14243,7 @@ func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersResponse.ProtoReflect.Descriptor instead.
 func (*OfferInstallersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
 }
 
 func (x *OfferInstallersResponse) GetNames() []string {
@@ -14243,7 +14315,7 @@ type CardSpec struct {
 
 func (x *CardSpec) Reset() {
 	*x = CardSpec{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14255,7 +14327,7 @@ func (x *CardSpec) String() string {
 func (*CardSpec) ProtoMessage() {}
 
 func (x *CardSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14268,7 +14340,7 @@ func (x *CardSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardSpec.ProtoReflect.Descriptor instead.
 func (*CardSpec) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
 }
 
 func (x *CardSpec) GetType() string {
@@ -14470,7 +14542,7 @@ type RollEntry struct {
 
 func (x *RollEntry) Reset() {
 	*x = RollEntry{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14482,7 +14554,7 @@ func (x *RollEntry) String() string {
 func (*RollEntry) ProtoMessage() {}
 
 func (x *RollEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14495,7 +14567,7 @@ func (x *RollEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RollEntry.ProtoReflect.Descriptor instead.
 func (*RollEntry) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
 }
 
 func (x *RollEntry) GetName() string {
@@ -14556,7 +14628,7 @@ type Roll struct {
 
 func (x *Roll) Reset() {
 	*x = Roll{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14568,7 +14640,7 @@ func (x *Roll) String() string {
 func (*Roll) ProtoMessage() {}
 
 func (x *Roll) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14581,7 +14653,7 @@ func (x *Roll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Roll.ProtoReflect.Descriptor instead.
 func (*Roll) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
 }
 
 func (x *Roll) GetEntries() []*RollEntry {
@@ -14685,7 +14757,7 @@ type Tally struct {
 
 func (x *Tally) Reset() {
 	*x = Tally{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14697,7 +14769,7 @@ func (x *Tally) String() string {
 func (*Tally) ProtoMessage() {}
 
 func (x *Tally) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14710,7 +14782,7 @@ func (x *Tally) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tally.ProtoReflect.Descriptor instead.
 func (*Tally) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
 }
 
 func (x *Tally) GetCast() int64 {
@@ -14869,7 +14941,7 @@ type Ballot struct {
 
 func (x *Ballot) Reset() {
 	*x = Ballot{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14881,7 +14953,7 @@ func (x *Ballot) String() string {
 func (*Ballot) ProtoMessage() {}
 
 func (x *Ballot) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14894,7 +14966,7 @@ func (x *Ballot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ballot.ProtoReflect.Descriptor instead.
 func (*Ballot) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *Ballot) GetProxyFor() string {
@@ -14946,7 +15018,7 @@ type Teller struct {
 
 func (x *Teller) Reset() {
 	*x = Teller{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14958,7 +15030,7 @@ func (x *Teller) String() string {
 func (*Teller) ProtoMessage() {}
 
 func (x *Teller) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14971,7 +15043,7 @@ func (x *Teller) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Teller.ProtoReflect.Descriptor instead.
 func (*Teller) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{227}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{228}
 }
 
 func (x *Teller) GetPerson() *Person {
@@ -15038,7 +15110,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15050,7 +15122,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15063,7 +15135,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{228}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *Move) GetDo() string {
@@ -15240,7 +15312,7 @@ type Card struct {
 
 func (x *Card) Reset() {
 	*x = Card{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15252,7 +15324,7 @@ func (x *Card) String() string {
 func (*Card) ProtoMessage() {}
 
 func (x *Card) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15265,7 +15337,7 @@ func (x *Card) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Card.ProtoReflect.Descriptor instead.
 func (*Card) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{229}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{230}
 }
 
 func (x *Card) GetId() string {
@@ -15553,7 +15625,7 @@ type CardItem struct {
 
 func (x *CardItem) Reset() {
 	*x = CardItem{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15565,7 +15637,7 @@ func (x *CardItem) String() string {
 func (*CardItem) ProtoMessage() {}
 
 func (x *CardItem) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15578,7 +15650,7 @@ func (x *CardItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardItem.ProtoReflect.Descriptor instead.
 func (*CardItem) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{230}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{231}
 }
 
 func (x *CardItem) GetId() string {
@@ -15772,7 +15844,7 @@ type CardsRequest struct {
 
 func (x *CardsRequest) Reset() {
 	*x = CardsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15784,7 +15856,7 @@ func (x *CardsRequest) String() string {
 func (*CardsRequest) ProtoMessage() {}
 
 func (x *CardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15797,7 +15869,7 @@ func (x *CardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsRequest.ProtoReflect.Descriptor instead.
 func (*CardsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{231}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{232}
 }
 
 func (x *CardsRequest) GetRoom() string {
@@ -15865,7 +15937,7 @@ type CardsResponse struct {
 
 func (x *CardsResponse) Reset() {
 	*x = CardsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15877,7 +15949,7 @@ func (x *CardsResponse) String() string {
 func (*CardsResponse) ProtoMessage() {}
 
 func (x *CardsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15890,7 +15962,7 @@ func (x *CardsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsResponse.ProtoReflect.Descriptor instead.
 func (*CardsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{232}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{233}
 }
 
 func (x *CardsResponse) GetCards() []*Card {
@@ -15913,7 +15985,7 @@ type MinutesRequest struct {
 
 func (x *MinutesRequest) Reset() {
 	*x = MinutesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15925,7 +15997,7 @@ func (x *MinutesRequest) String() string {
 func (*MinutesRequest) ProtoMessage() {}
 
 func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15938,7 +16010,7 @@ func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesRequest.ProtoReflect.Descriptor instead.
 func (*MinutesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{233}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{234}
 }
 
 func (x *MinutesRequest) GetRoom() string {
@@ -15971,7 +16043,7 @@ type MinutesResponse struct {
 
 func (x *MinutesResponse) Reset() {
 	*x = MinutesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15983,7 +16055,7 @@ func (x *MinutesResponse) String() string {
 func (*MinutesResponse) ProtoMessage() {}
 
 func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15996,7 +16068,7 @@ func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesResponse.ProtoReflect.Descriptor instead.
 func (*MinutesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{234}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{235}
 }
 
 func (x *MinutesResponse) GetData() []byte {
@@ -16024,7 +16096,7 @@ type Mailbox struct {
 
 func (x *Mailbox) Reset() {
 	*x = Mailbox{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16036,7 +16108,7 @@ func (x *Mailbox) String() string {
 func (*Mailbox) ProtoMessage() {}
 
 func (x *Mailbox) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16049,7 +16121,7 @@ func (x *Mailbox) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mailbox.ProtoReflect.Descriptor instead.
 func (*Mailbox) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{235}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{236}
 }
 
 func (x *Mailbox) GetName() string {
@@ -16107,7 +16179,7 @@ type AddMailboxRequest struct {
 
 func (x *AddMailboxRequest) Reset() {
 	*x = AddMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16119,7 +16191,7 @@ func (x *AddMailboxRequest) String() string {
 func (*AddMailboxRequest) ProtoMessage() {}
 
 func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16132,7 +16204,7 @@ func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxRequest.ProtoReflect.Descriptor instead.
 func (*AddMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{236}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{237}
 }
 
 func (x *AddMailboxRequest) GetLink() string {
@@ -16172,7 +16244,7 @@ type AddMailboxResponse struct {
 
 func (x *AddMailboxResponse) Reset() {
 	*x = AddMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16184,7 +16256,7 @@ func (x *AddMailboxResponse) String() string {
 func (*AddMailboxResponse) ProtoMessage() {}
 
 func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16197,7 +16269,7 @@ func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxResponse.ProtoReflect.Descriptor instead.
 func (*AddMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{237}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{238}
 }
 
 func (x *AddMailboxResponse) GetMailbox() *Mailbox {
@@ -16216,7 +16288,7 @@ type ListMailboxesRequest struct {
 
 func (x *ListMailboxesRequest) Reset() {
 	*x = ListMailboxesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16228,7 +16300,7 @@ func (x *ListMailboxesRequest) String() string {
 func (*ListMailboxesRequest) ProtoMessage() {}
 
 func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16241,7 +16313,7 @@ func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{238}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{239}
 }
 
 func (x *ListMailboxesRequest) GetRoom() string {
@@ -16260,7 +16332,7 @@ type ListMailboxesResponse struct {
 
 func (x *ListMailboxesResponse) Reset() {
 	*x = ListMailboxesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16272,7 +16344,7 @@ func (x *ListMailboxesResponse) String() string {
 func (*ListMailboxesResponse) ProtoMessage() {}
 
 func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16285,7 +16357,7 @@ func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{239}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{240}
 }
 
 func (x *ListMailboxesResponse) GetMailboxes() []*Mailbox {
@@ -16306,7 +16378,7 @@ type RemoveMailboxRequest struct {
 
 func (x *RemoveMailboxRequest) Reset() {
 	*x = RemoveMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16318,7 +16390,7 @@ func (x *RemoveMailboxRequest) String() string {
 func (*RemoveMailboxRequest) ProtoMessage() {}
 
 func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16331,7 +16403,7 @@ func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{240}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{241}
 }
 
 func (x *RemoveMailboxRequest) GetRoom() string {
@@ -16356,7 +16428,7 @@ type RemoveMailboxResponse struct {
 
 func (x *RemoveMailboxResponse) Reset() {
 	*x = RemoveMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16368,7 +16440,7 @@ func (x *RemoveMailboxResponse) String() string {
 func (*RemoveMailboxResponse) ProtoMessage() {}
 
 func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16381,7 +16453,7 @@ func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{241}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{242}
 }
 
 type SettleRequest struct {
@@ -16399,7 +16471,7 @@ type SettleRequest struct {
 
 func (x *SettleRequest) Reset() {
 	*x = SettleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16411,7 +16483,7 @@ func (x *SettleRequest) String() string {
 func (*SettleRequest) ProtoMessage() {}
 
 func (x *SettleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16424,7 +16496,7 @@ func (x *SettleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleRequest.ProtoReflect.Descriptor instead.
 func (*SettleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{242}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{243}
 }
 
 func (x *SettleRequest) GetRoom() string {
@@ -16463,7 +16535,7 @@ type SettleResponse struct {
 
 func (x *SettleResponse) Reset() {
 	*x = SettleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16475,7 +16547,7 @@ func (x *SettleResponse) String() string {
 func (*SettleResponse) ProtoMessage() {}
 
 func (x *SettleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16488,7 +16560,7 @@ func (x *SettleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleResponse.ProtoReflect.Descriptor instead.
 func (*SettleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{243}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{244}
 }
 
 // MailboxLink lets people use a mailbox.
@@ -16507,7 +16579,7 @@ type MailboxLink struct {
 
 func (x *MailboxLink) Reset() {
 	*x = MailboxLink{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16519,7 +16591,7 @@ func (x *MailboxLink) String() string {
 func (*MailboxLink) ProtoMessage() {}
 
 func (x *MailboxLink) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16532,7 +16604,7 @@ func (x *MailboxLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLink.ProtoReflect.Descriptor instead.
 func (*MailboxLink) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{244}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{245}
 }
 
 func (x *MailboxLink) GetId() string {
@@ -16583,7 +16655,7 @@ type MailboxLimits struct {
 
 func (x *MailboxLimits) Reset() {
 	*x = MailboxLimits{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16595,7 +16667,7 @@ func (x *MailboxLimits) String() string {
 func (*MailboxLimits) ProtoMessage() {}
 
 func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16608,7 +16680,7 @@ func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLimits.ProtoReflect.Descriptor instead.
 func (*MailboxLimits) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{245}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{246}
 }
 
 func (x *MailboxLimits) GetBytes() int64 {
@@ -16637,7 +16709,7 @@ type MailboxStatus struct {
 
 func (x *MailboxStatus) Reset() {
 	*x = MailboxStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16649,7 +16721,7 @@ func (x *MailboxStatus) String() string {
 func (*MailboxStatus) ProtoMessage() {}
 
 func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16662,7 +16734,7 @@ func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxStatus.ProtoReflect.Descriptor instead.
 func (*MailboxStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{246}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{247}
 }
 
 func (x *MailboxStatus) GetLimits() *MailboxLimits {
@@ -16706,7 +16778,7 @@ type KeptRoom struct {
 
 func (x *KeptRoom) Reset() {
 	*x = KeptRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16718,7 +16790,7 @@ func (x *KeptRoom) String() string {
 func (*KeptRoom) ProtoMessage() {}
 
 func (x *KeptRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16731,7 +16803,7 @@ func (x *KeptRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptRoom.ProtoReflect.Descriptor instead.
 func (*KeptRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{247}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{248}
 }
 
 func (x *KeptRoom) GetId() string {
@@ -16834,7 +16906,7 @@ type NewMailboxLinkRequest struct {
 
 func (x *NewMailboxLinkRequest) Reset() {
 	*x = NewMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16846,7 +16918,7 @@ func (x *NewMailboxLinkRequest) String() string {
 func (*NewMailboxLinkRequest) ProtoMessage() {}
 
 func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16859,7 +16931,7 @@ func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{248}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{249}
 }
 
 func (x *NewMailboxLinkRequest) GetLabel() string {
@@ -16878,7 +16950,7 @@ type NewMailboxLinkResponse struct {
 
 func (x *NewMailboxLinkResponse) Reset() {
 	*x = NewMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16890,7 +16962,7 @@ func (x *NewMailboxLinkResponse) String() string {
 func (*NewMailboxLinkResponse) ProtoMessage() {}
 
 func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16903,7 +16975,7 @@ func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{249}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{250}
 }
 
 func (x *NewMailboxLinkResponse) GetLink() *MailboxLink {
@@ -16921,7 +16993,7 @@ type ListMailboxLinksRequest struct {
 
 func (x *ListMailboxLinksRequest) Reset() {
 	*x = ListMailboxLinksRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16933,7 +17005,7 @@ func (x *ListMailboxLinksRequest) String() string {
 func (*ListMailboxLinksRequest) ProtoMessage() {}
 
 func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16946,7 +17018,7 @@ func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{250}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{251}
 }
 
 type ListMailboxLinksResponse struct {
@@ -16958,7 +17030,7 @@ type ListMailboxLinksResponse struct {
 
 func (x *ListMailboxLinksResponse) Reset() {
 	*x = ListMailboxLinksResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16970,7 +17042,7 @@ func (x *ListMailboxLinksResponse) String() string {
 func (*ListMailboxLinksResponse) ProtoMessage() {}
 
 func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16983,7 +17055,7 @@ func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{251}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{252}
 }
 
 func (x *ListMailboxLinksResponse) GetLinks() []*MailboxLink {
@@ -17002,7 +17074,7 @@ type RevokeMailboxLinkRequest struct {
 
 func (x *RevokeMailboxLinkRequest) Reset() {
 	*x = RevokeMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17014,7 +17086,7 @@ func (x *RevokeMailboxLinkRequest) String() string {
 func (*RevokeMailboxLinkRequest) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17027,7 +17099,7 @@ func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{252}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{253}
 }
 
 func (x *RevokeMailboxLinkRequest) GetId() string {
@@ -17045,7 +17117,7 @@ type RevokeMailboxLinkResponse struct {
 
 func (x *RevokeMailboxLinkResponse) Reset() {
 	*x = RevokeMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17057,7 +17129,7 @@ func (x *RevokeMailboxLinkResponse) String() string {
 func (*RevokeMailboxLinkResponse) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17070,7 +17142,7 @@ func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{253}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{254}
 }
 
 type SetMailboxLimitsRequest struct {
@@ -17084,7 +17156,7 @@ type SetMailboxLimitsRequest struct {
 
 func (x *SetMailboxLimitsRequest) Reset() {
 	*x = SetMailboxLimitsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17096,7 +17168,7 @@ func (x *SetMailboxLimitsRequest) String() string {
 func (*SetMailboxLimitsRequest) ProtoMessage() {}
 
 func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17109,7 +17181,7 @@ func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsRequest.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{254}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{255}
 }
 
 func (x *SetMailboxLimitsRequest) GetRoom() string {
@@ -17134,7 +17206,7 @@ type SetMailboxLimitsResponse struct {
 
 func (x *SetMailboxLimitsResponse) Reset() {
 	*x = SetMailboxLimitsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17146,7 +17218,7 @@ func (x *SetMailboxLimitsResponse) String() string {
 func (*SetMailboxLimitsResponse) ProtoMessage() {}
 
 func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17159,7 +17231,7 @@ func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsResponse.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{255}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{256}
 }
 
 type DropKeptRoomRequest struct {
@@ -17171,7 +17243,7 @@ type DropKeptRoomRequest struct {
 
 func (x *DropKeptRoomRequest) Reset() {
 	*x = DropKeptRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17183,7 +17255,7 @@ func (x *DropKeptRoomRequest) String() string {
 func (*DropKeptRoomRequest) ProtoMessage() {}
 
 func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17196,7 +17268,7 @@ func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomRequest.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{256}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{257}
 }
 
 func (x *DropKeptRoomRequest) GetRoom() string {
@@ -17214,7 +17286,7 @@ type DropKeptRoomResponse struct {
 
 func (x *DropKeptRoomResponse) Reset() {
 	*x = DropKeptRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[258]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17226,7 +17298,7 @@ func (x *DropKeptRoomResponse) String() string {
 func (*DropKeptRoomResponse) ProtoMessage() {}
 
 func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[258]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17239,7 +17311,7 @@ func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomResponse.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{257}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{258}
 }
 
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
@@ -18035,7 +18107,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x12RevokeGrantRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"\x15\n" +
 	"\x13RevokeGrantResponse\"\x0f\n" +
-	"\rStatusRequest\"\x90\x05\n" +
+	"\rStatusRequest\"\xd2\x05\n" +
 	"\x0eStatusResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x18\n" +
@@ -18054,10 +18126,15 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bwarnings\x18\r \x03(\v2\x14.tertulia.v1.WarningR\bwarnings\x124\n" +
 	"\amailbox\x18\x1f \x01(\v2\x1a.tertulia.v1.MailboxStatusR\amailbox\x12 \n" +
 	"\vunconverted\x18  \x01(\x03R\vunconverted\x12\x1a\n" +
-	"\binternet\x18! \x01(\tR\binternet\x1a:\n" +
+	"\binternet\x18! \x01(\tR\binternet\x12@\n" +
+	"\rannouncements\x18\" \x01(\v2\x1a.tertulia.v1.AnnouncementsR\rannouncements\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xf9\x04\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"b\n" +
+	"\rAnnouncements\x12\x16\n" +
+	"\x06needed\x18\x01 \x01(\x03R\x06needed\x12\x16\n" +
+	"\x06stored\x18\x02 \x01(\x03R\x06stored\x12!\n" +
+	"\ffewest_nodes\x18\x03 \x01(\x03R\vfewestNodes\"\xf9\x04\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -18660,7 +18737,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 263)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 264)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                      // 0: tertulia.v1.Error
 	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
@@ -18837,94 +18914,95 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*RevokeGrantResponse)(nil),        // 172: tertulia.v1.RevokeGrantResponse
 	(*StatusRequest)(nil),              // 173: tertulia.v1.StatusRequest
 	(*StatusResponse)(nil),             // 174: tertulia.v1.StatusResponse
-	(*Warning)(nil),                    // 175: tertulia.v1.Warning
-	(*ViewRequest)(nil),                // 176: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),               // 177: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),             // 178: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),            // 179: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),                // 180: tertulia.v1.PageRequest
-	(*PageResponse)(nil),               // 181: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),               // 182: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),              // 183: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),              // 184: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),             // 185: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),         // 186: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),        // 187: tertulia.v1.SetUsernameResponse
-	(*SetPortraitRequest)(nil),         // 188: tertulia.v1.SetPortraitRequest
-	(*SetPortraitResponse)(nil),        // 189: tertulia.v1.SetPortraitResponse
-	(*PortraitRequest)(nil),            // 190: tertulia.v1.PortraitRequest
-	(*PortraitResponse)(nil),           // 191: tertulia.v1.PortraitResponse
-	(*PortraitInfo)(nil),               // 192: tertulia.v1.PortraitInfo
-	(*MarkReadRequest)(nil),            // 193: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),           // 194: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),              // 195: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),             // 196: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),              // 197: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),             // 198: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),              // 199: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),             // 200: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),              // 201: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),             // 202: tertulia.v1.BackupResponse
-	(*PhoneAddress)(nil),               // 203: tertulia.v1.PhoneAddress
-	(*Visitor)(nil),                    // 204: tertulia.v1.Visitor
-	(*OpenPhonesRequest)(nil),          // 205: tertulia.v1.OpenPhonesRequest
-	(*OpenPhonesResponse)(nil),         // 206: tertulia.v1.OpenPhonesResponse
-	(*ListPhoneAddressesRequest)(nil),  // 207: tertulia.v1.ListPhoneAddressesRequest
-	(*ListPhoneAddressesResponse)(nil), // 208: tertulia.v1.ListPhoneAddressesResponse
-	(*RevokePhonesRequest)(nil),        // 209: tertulia.v1.RevokePhonesRequest
-	(*RevokePhonesResponse)(nil),       // 210: tertulia.v1.RevokePhonesResponse
-	(*Claim)(nil),                      // 211: tertulia.v1.Claim
-	(*ConfirmClaimRequest)(nil),        // 212: tertulia.v1.ConfirmClaimRequest
-	(*ConfirmClaimResponse)(nil),       // 213: tertulia.v1.ConfirmClaimResponse
-	(*SignOutRequest)(nil),             // 214: tertulia.v1.SignOutRequest
-	(*SignOutResponse)(nil),            // 215: tertulia.v1.SignOutResponse
-	(*RefuseClaimRequest)(nil),         // 216: tertulia.v1.RefuseClaimRequest
-	(*RefuseClaimResponse)(nil),        // 217: tertulia.v1.RefuseClaimResponse
-	(*MergePeopleRequest)(nil),         // 218: tertulia.v1.MergePeopleRequest
-	(*MergePeopleResponse)(nil),        // 219: tertulia.v1.MergePeopleResponse
-	(*OfferInstallersRequest)(nil),     // 220: tertulia.v1.OfferInstallersRequest
-	(*OfferInstallersResponse)(nil),    // 221: tertulia.v1.OfferInstallersResponse
-	(*CardSpec)(nil),                   // 222: tertulia.v1.CardSpec
-	(*RollEntry)(nil),                  // 223: tertulia.v1.RollEntry
-	(*Roll)(nil),                       // 224: tertulia.v1.Roll
-	(*Tally)(nil),                      // 225: tertulia.v1.Tally
-	(*Ballot)(nil),                     // 226: tertulia.v1.Ballot
-	(*Teller)(nil),                     // 227: tertulia.v1.Teller
-	(*Move)(nil),                       // 228: tertulia.v1.Move
-	(*Card)(nil),                       // 229: tertulia.v1.Card
-	(*CardItem)(nil),                   // 230: tertulia.v1.CardItem
-	(*CardsRequest)(nil),               // 231: tertulia.v1.CardsRequest
-	(*CardsResponse)(nil),              // 232: tertulia.v1.CardsResponse
-	(*MinutesRequest)(nil),             // 233: tertulia.v1.MinutesRequest
-	(*MinutesResponse)(nil),            // 234: tertulia.v1.MinutesResponse
-	(*Mailbox)(nil),                    // 235: tertulia.v1.Mailbox
-	(*AddMailboxRequest)(nil),          // 236: tertulia.v1.AddMailboxRequest
-	(*AddMailboxResponse)(nil),         // 237: tertulia.v1.AddMailboxResponse
-	(*ListMailboxesRequest)(nil),       // 238: tertulia.v1.ListMailboxesRequest
-	(*ListMailboxesResponse)(nil),      // 239: tertulia.v1.ListMailboxesResponse
-	(*RemoveMailboxRequest)(nil),       // 240: tertulia.v1.RemoveMailboxRequest
-	(*RemoveMailboxResponse)(nil),      // 241: tertulia.v1.RemoveMailboxResponse
-	(*SettleRequest)(nil),              // 242: tertulia.v1.SettleRequest
-	(*SettleResponse)(nil),             // 243: tertulia.v1.SettleResponse
-	(*MailboxLink)(nil),                // 244: tertulia.v1.MailboxLink
-	(*MailboxLimits)(nil),              // 245: tertulia.v1.MailboxLimits
-	(*MailboxStatus)(nil),              // 246: tertulia.v1.MailboxStatus
-	(*KeptRoom)(nil),                   // 247: tertulia.v1.KeptRoom
-	(*NewMailboxLinkRequest)(nil),      // 248: tertulia.v1.NewMailboxLinkRequest
-	(*NewMailboxLinkResponse)(nil),     // 249: tertulia.v1.NewMailboxLinkResponse
-	(*ListMailboxLinksRequest)(nil),    // 250: tertulia.v1.ListMailboxLinksRequest
-	(*ListMailboxLinksResponse)(nil),   // 251: tertulia.v1.ListMailboxLinksResponse
-	(*RevokeMailboxLinkRequest)(nil),   // 252: tertulia.v1.RevokeMailboxLinkRequest
-	(*RevokeMailboxLinkResponse)(nil),  // 253: tertulia.v1.RevokeMailboxLinkResponse
-	(*SetMailboxLimitsRequest)(nil),    // 254: tertulia.v1.SetMailboxLimitsRequest
-	(*SetMailboxLimitsResponse)(nil),   // 255: tertulia.v1.SetMailboxLimitsResponse
-	(*DropKeptRoomRequest)(nil),        // 256: tertulia.v1.DropKeptRoomRequest
-	(*DropKeptRoomResponse)(nil),       // 257: tertulia.v1.DropKeptRoomResponse
-	nil,                                // 258: tertulia.v1.Workspace.DraftsEntry
-	nil,                                // 259: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                                // 260: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                                // 261: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                                // 262: tertulia.v1.ChangesResponse.RoomsEntry
+	(*Announcements)(nil),              // 175: tertulia.v1.Announcements
+	(*Warning)(nil),                    // 176: tertulia.v1.Warning
+	(*ViewRequest)(nil),                // 177: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),               // 178: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),             // 179: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),            // 180: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),                // 181: tertulia.v1.PageRequest
+	(*PageResponse)(nil),               // 182: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),               // 183: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),              // 184: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),              // 185: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),             // 186: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),         // 187: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),        // 188: tertulia.v1.SetUsernameResponse
+	(*SetPortraitRequest)(nil),         // 189: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),        // 190: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),            // 191: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),           // 192: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),               // 193: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),            // 194: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),           // 195: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),              // 196: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),             // 197: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),              // 198: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),             // 199: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),              // 200: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),             // 201: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),              // 202: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),             // 203: tertulia.v1.BackupResponse
+	(*PhoneAddress)(nil),               // 204: tertulia.v1.PhoneAddress
+	(*Visitor)(nil),                    // 205: tertulia.v1.Visitor
+	(*OpenPhonesRequest)(nil),          // 206: tertulia.v1.OpenPhonesRequest
+	(*OpenPhonesResponse)(nil),         // 207: tertulia.v1.OpenPhonesResponse
+	(*ListPhoneAddressesRequest)(nil),  // 208: tertulia.v1.ListPhoneAddressesRequest
+	(*ListPhoneAddressesResponse)(nil), // 209: tertulia.v1.ListPhoneAddressesResponse
+	(*RevokePhonesRequest)(nil),        // 210: tertulia.v1.RevokePhonesRequest
+	(*RevokePhonesResponse)(nil),       // 211: tertulia.v1.RevokePhonesResponse
+	(*Claim)(nil),                      // 212: tertulia.v1.Claim
+	(*ConfirmClaimRequest)(nil),        // 213: tertulia.v1.ConfirmClaimRequest
+	(*ConfirmClaimResponse)(nil),       // 214: tertulia.v1.ConfirmClaimResponse
+	(*SignOutRequest)(nil),             // 215: tertulia.v1.SignOutRequest
+	(*SignOutResponse)(nil),            // 216: tertulia.v1.SignOutResponse
+	(*RefuseClaimRequest)(nil),         // 217: tertulia.v1.RefuseClaimRequest
+	(*RefuseClaimResponse)(nil),        // 218: tertulia.v1.RefuseClaimResponse
+	(*MergePeopleRequest)(nil),         // 219: tertulia.v1.MergePeopleRequest
+	(*MergePeopleResponse)(nil),        // 220: tertulia.v1.MergePeopleResponse
+	(*OfferInstallersRequest)(nil),     // 221: tertulia.v1.OfferInstallersRequest
+	(*OfferInstallersResponse)(nil),    // 222: tertulia.v1.OfferInstallersResponse
+	(*CardSpec)(nil),                   // 223: tertulia.v1.CardSpec
+	(*RollEntry)(nil),                  // 224: tertulia.v1.RollEntry
+	(*Roll)(nil),                       // 225: tertulia.v1.Roll
+	(*Tally)(nil),                      // 226: tertulia.v1.Tally
+	(*Ballot)(nil),                     // 227: tertulia.v1.Ballot
+	(*Teller)(nil),                     // 228: tertulia.v1.Teller
+	(*Move)(nil),                       // 229: tertulia.v1.Move
+	(*Card)(nil),                       // 230: tertulia.v1.Card
+	(*CardItem)(nil),                   // 231: tertulia.v1.CardItem
+	(*CardsRequest)(nil),               // 232: tertulia.v1.CardsRequest
+	(*CardsResponse)(nil),              // 233: tertulia.v1.CardsResponse
+	(*MinutesRequest)(nil),             // 234: tertulia.v1.MinutesRequest
+	(*MinutesResponse)(nil),            // 235: tertulia.v1.MinutesResponse
+	(*Mailbox)(nil),                    // 236: tertulia.v1.Mailbox
+	(*AddMailboxRequest)(nil),          // 237: tertulia.v1.AddMailboxRequest
+	(*AddMailboxResponse)(nil),         // 238: tertulia.v1.AddMailboxResponse
+	(*ListMailboxesRequest)(nil),       // 239: tertulia.v1.ListMailboxesRequest
+	(*ListMailboxesResponse)(nil),      // 240: tertulia.v1.ListMailboxesResponse
+	(*RemoveMailboxRequest)(nil),       // 241: tertulia.v1.RemoveMailboxRequest
+	(*RemoveMailboxResponse)(nil),      // 242: tertulia.v1.RemoveMailboxResponse
+	(*SettleRequest)(nil),              // 243: tertulia.v1.SettleRequest
+	(*SettleResponse)(nil),             // 244: tertulia.v1.SettleResponse
+	(*MailboxLink)(nil),                // 245: tertulia.v1.MailboxLink
+	(*MailboxLimits)(nil),              // 246: tertulia.v1.MailboxLimits
+	(*MailboxStatus)(nil),              // 247: tertulia.v1.MailboxStatus
+	(*KeptRoom)(nil),                   // 248: tertulia.v1.KeptRoom
+	(*NewMailboxLinkRequest)(nil),      // 249: tertulia.v1.NewMailboxLinkRequest
+	(*NewMailboxLinkResponse)(nil),     // 250: tertulia.v1.NewMailboxLinkResponse
+	(*ListMailboxLinksRequest)(nil),    // 251: tertulia.v1.ListMailboxLinksRequest
+	(*ListMailboxLinksResponse)(nil),   // 252: tertulia.v1.ListMailboxLinksResponse
+	(*RevokeMailboxLinkRequest)(nil),   // 253: tertulia.v1.RevokeMailboxLinkRequest
+	(*RevokeMailboxLinkResponse)(nil),  // 254: tertulia.v1.RevokeMailboxLinkResponse
+	(*SetMailboxLimitsRequest)(nil),    // 255: tertulia.v1.SetMailboxLimitsRequest
+	(*SetMailboxLimitsResponse)(nil),   // 256: tertulia.v1.SetMailboxLimitsResponse
+	(*DropKeptRoomRequest)(nil),        // 257: tertulia.v1.DropKeptRoomRequest
+	(*DropKeptRoomResponse)(nil),       // 258: tertulia.v1.DropKeptRoomResponse
+	nil,                                // 259: tertulia.v1.Workspace.DraftsEntry
+	nil,                                // 260: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 261: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 262: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 263: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
@@ -18934,7 +19012,7 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	25,  // 4: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	4,   // 5: tertulia.v1.Message.file:type_name -> tertulia.v1.File
 	41,  // 6: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
-	229, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
+	230, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
 	3,   // 8: tertulia.v1.Message.link_preview:type_name -> tertulia.v1.LinkPreview
 	15,  // 9: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
 	16,  // 10: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
@@ -18954,11 +19032,11 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	40,  // 24: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
 	40,  // 25: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
 	41,  // 26: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	235, // 27: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
-	211, // 28: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
+	236, // 27: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	212, // 28: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
 	31,  // 29: tertulia.v1.RoomInfo.offers:type_name -> tertulia.v1.Offer
 	30,  // 30: tertulia.v1.ContinueRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	258, // 31: tertulia.v1.Workspace.drafts:type_name -> tertulia.v1.Workspace.DraftsEntry
+	259, // 31: tertulia.v1.Workspace.drafts:type_name -> tertulia.v1.Workspace.DraftsEntry
 	36,  // 32: tertulia.v1.Workspace.folders:type_name -> tertulia.v1.RoomFolder
 	35,  // 33: tertulia.v1.SyncWorkspaceRequest.base:type_name -> tertulia.v1.Workspace
 	35,  // 34: tertulia.v1.SyncWorkspaceRequest.edited:type_name -> tertulia.v1.Workspace
@@ -18966,13 +19044,13 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	30,  // 36: tertulia.v1.FollowRoomResponse.room:type_name -> tertulia.v1.RoomInfo
 	41,  // 37: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
 	41,  // 38: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	259, // 39: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	260, // 39: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
 	50,  // 40: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
 	45,  // 41: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
 	46,  // 42: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	260, // 43: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	222, // 44: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	228, // 45: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	261, // 43: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	223, // 44: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	229, // 45: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
 	3,   // 46: tertulia.v1.SendMessageRequest.link_preview:type_name -> tertulia.v1.LinkPreview
 	54,  // 47: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
 	60,  // 48: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
@@ -19015,256 +19093,257 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	166, // 85: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
 	48,  // 86: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
 	51,  // 87: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	261, // 88: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	262, // 88: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
 	49,  // 89: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	175, // 90: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	246, // 91: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
-	30,  // 92: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	48,  // 93: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	192, // 94: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	41,  // 95: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	175, // 96: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	262, // 97: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	2,   // 98: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 99: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 100: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	30,  // 101: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	28,  // 102: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	204, // 103: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
-	41,  // 104: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	203, // 105: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	203, // 106: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	223, // 107: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
-	41,  // 108: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
-	223, // 109: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
-	226, // 110: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
-	227, // 111: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
-	41,  // 112: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
-	226, // 113: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
-	226, // 114: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
-	41,  // 115: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
-	223, // 116: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
-	222, // 117: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	41,  // 118: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	230, // 119: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	41,  // 120: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	41,  // 121: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	224, // 122: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
-	225, // 123: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
-	41,  // 124: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	41,  // 125: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	229, // 126: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	235, // 127: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	235, // 128: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	245, // 129: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	247, // 130: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	245, // 131: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	244, // 132: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	244, // 133: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	245, // 134: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	52,  // 135: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	54,  // 136: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	56,  // 137: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	5,   // 138: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	7,   // 139: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	9,   // 140: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	23,  // 141: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	62,  // 142: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	66,  // 143: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	68,  // 144: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	70,  // 145: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	72,  // 146: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	75,  // 147: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	93,  // 148: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	105, // 149: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	95,  // 150: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	103, // 151: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	97,  // 152: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	99,  // 153: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	101, // 154: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	107, // 155: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	109, // 156: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	111, // 157: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	113, // 158: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	115, // 159: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	11,  // 160: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	13,  // 161: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	19,  // 162: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	21,  // 163: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	117, // 164: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	119, // 165: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	121, // 166: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	123, // 167: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	125, // 168: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	127, // 169: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	141, // 170: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	143, // 171: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	145, // 172: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	148, // 173: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	150, // 174: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	158, // 175: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	160, // 176: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	162, // 177: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	164, // 178: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	167, // 179: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	169, // 180: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	171, // 181: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	173, // 182: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	176, // 183: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	178, // 184: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	180, // 185: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	182, // 186: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	184, // 187: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	186, // 188: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	188, // 189: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	190, // 190: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	193, // 191: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	82,  // 192: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	78,  // 193: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	80,  // 194: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	84,  // 195: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	86,  // 196: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	88,  // 197: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	91,  // 198: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	201, // 199: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	195, // 200: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	197, // 201: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	199, // 202: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	205, // 203: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	207, // 204: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	209, // 205: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	220, // 206: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	212, // 207: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
-	216, // 208: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
-	218, // 209: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
-	214, // 210: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
-	58,  // 211: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
-	133, // 212: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
-	139, // 213: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
-	32,  // 214: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
-	34,  // 215: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
-	37,  // 216: tertulia.v1.ExtendedService.SyncWorkspace:input_type -> tertulia.v1.SyncWorkspaceRequest
-	154, // 217: tertulia.v1.ExtendedService.LinkCandidates:input_type -> tertulia.v1.LinkCandidatesRequest
-	156, // 218: tertulia.v1.ExtendedService.ConfirmLink:input_type -> tertulia.v1.ConfirmLinkRequest
-	135, // 219: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
-	137, // 220: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
-	129, // 221: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
-	131, // 222: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
-	231, // 223: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	233, // 224: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	236, // 225: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	238, // 226: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	240, // 227: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	242, // 228: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	248, // 229: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	250, // 230: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	252, // 231: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	254, // 232: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	256, // 233: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	53,  // 234: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	55,  // 235: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	57,  // 236: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	6,   // 237: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	8,   // 238: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	10,  // 239: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	24,  // 240: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	65,  // 241: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	67,  // 242: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	69,  // 243: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	71,  // 244: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	74,  // 245: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	76,  // 246: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	94,  // 247: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	106, // 248: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	96,  // 249: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	104, // 250: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	98,  // 251: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	100, // 252: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	102, // 253: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	108, // 254: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	110, // 255: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	112, // 256: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	114, // 257: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	116, // 258: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	12,  // 259: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	14,  // 260: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	20,  // 261: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	22,  // 262: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	118, // 263: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	120, // 264: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	122, // 265: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	124, // 266: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	126, // 267: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	128, // 268: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	142, // 269: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	144, // 270: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	146, // 271: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	149, // 272: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	151, // 273: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	159, // 274: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	161, // 275: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	163, // 276: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	165, // 277: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	168, // 278: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	170, // 279: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	172, // 280: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	174, // 281: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	177, // 282: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	179, // 283: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	181, // 284: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	183, // 285: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	185, // 286: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	187, // 287: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	189, // 288: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	191, // 289: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	194, // 290: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	83,  // 291: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	79,  // 292: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	81,  // 293: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	85,  // 294: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	87,  // 295: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	89,  // 296: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	92,  // 297: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	202, // 298: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	196, // 299: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	198, // 300: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	200, // 301: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	206, // 302: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	208, // 303: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	210, // 304: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	221, // 305: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	213, // 306: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
-	217, // 307: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
-	219, // 308: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
-	215, // 309: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
-	59,  // 310: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
-	134, // 311: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
-	140, // 312: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
-	33,  // 313: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
-	39,  // 314: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
-	38,  // 315: tertulia.v1.ExtendedService.SyncWorkspace:output_type -> tertulia.v1.SyncWorkspaceResponse
-	155, // 316: tertulia.v1.ExtendedService.LinkCandidates:output_type -> tertulia.v1.LinkCandidatesResponse
-	157, // 317: tertulia.v1.ExtendedService.ConfirmLink:output_type -> tertulia.v1.ConfirmLinkResponse
-	136, // 318: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
-	138, // 319: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
-	130, // 320: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
-	132, // 321: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
-	232, // 322: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	234, // 323: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	237, // 324: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	239, // 325: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	241, // 326: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	243, // 327: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	249, // 328: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	251, // 329: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	253, // 330: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	255, // 331: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	257, // 332: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	234, // [234:333] is the sub-list for method output_type
-	135, // [135:234] is the sub-list for method input_type
-	135, // [135:135] is the sub-list for extension type_name
-	135, // [135:135] is the sub-list for extension extendee
-	0,   // [0:135] is the sub-list for field type_name
+	176, // 90: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	247, // 91: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	175, // 92: tertulia.v1.StatusResponse.announcements:type_name -> tertulia.v1.Announcements
+	30,  // 93: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	48,  // 94: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	193, // 95: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	41,  // 96: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	176, // 97: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	263, // 98: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	2,   // 99: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 100: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 101: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	30,  // 102: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	28,  // 103: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	205, // 104: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	41,  // 105: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	204, // 106: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	204, // 107: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	224, // 108: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
+	41,  // 109: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
+	224, // 110: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
+	227, // 111: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
+	228, // 112: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
+	41,  // 113: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
+	227, // 114: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
+	227, // 115: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
+	41,  // 116: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
+	224, // 117: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
+	223, // 118: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	41,  // 119: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	231, // 120: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	41,  // 121: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	41,  // 122: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	225, // 123: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
+	226, // 124: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
+	41,  // 125: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	41,  // 126: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	230, // 127: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	236, // 128: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	236, // 129: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	246, // 130: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	248, // 131: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	246, // 132: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	245, // 133: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	245, // 134: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	246, // 135: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	52,  // 136: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	54,  // 137: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	56,  // 138: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	5,   // 139: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	7,   // 140: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	9,   // 141: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	23,  // 142: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	62,  // 143: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	66,  // 144: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	68,  // 145: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	70,  // 146: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	72,  // 147: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	75,  // 148: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	93,  // 149: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	105, // 150: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	95,  // 151: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	103, // 152: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	97,  // 153: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	99,  // 154: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	101, // 155: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	107, // 156: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	109, // 157: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	111, // 158: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	113, // 159: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	115, // 160: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	11,  // 161: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	13,  // 162: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	19,  // 163: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	21,  // 164: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	117, // 165: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	119, // 166: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	121, // 167: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	123, // 168: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	125, // 169: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	127, // 170: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	141, // 171: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	143, // 172: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	145, // 173: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	148, // 174: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	150, // 175: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	158, // 176: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	160, // 177: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	162, // 178: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	164, // 179: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	167, // 180: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	169, // 181: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	171, // 182: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	173, // 183: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	177, // 184: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	179, // 185: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	181, // 186: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	183, // 187: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	185, // 188: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	187, // 189: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	189, // 190: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	191, // 191: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	194, // 192: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	82,  // 193: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	78,  // 194: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	80,  // 195: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	84,  // 196: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	86,  // 197: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	88,  // 198: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	91,  // 199: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	202, // 200: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	196, // 201: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	198, // 202: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	200, // 203: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	206, // 204: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	208, // 205: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	210, // 206: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	221, // 207: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	213, // 208: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	217, // 209: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	219, // 210: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	215, // 211: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
+	58,  // 212: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
+	133, // 213: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
+	139, // 214: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
+	32,  // 215: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
+	34,  // 216: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
+	37,  // 217: tertulia.v1.ExtendedService.SyncWorkspace:input_type -> tertulia.v1.SyncWorkspaceRequest
+	154, // 218: tertulia.v1.ExtendedService.LinkCandidates:input_type -> tertulia.v1.LinkCandidatesRequest
+	156, // 219: tertulia.v1.ExtendedService.ConfirmLink:input_type -> tertulia.v1.ConfirmLinkRequest
+	135, // 220: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
+	137, // 221: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
+	129, // 222: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
+	131, // 223: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
+	232, // 224: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	234, // 225: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	237, // 226: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	239, // 227: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	241, // 228: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	243, // 229: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	249, // 230: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	251, // 231: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	253, // 232: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	255, // 233: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	257, // 234: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	53,  // 235: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	55,  // 236: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	57,  // 237: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	6,   // 238: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	8,   // 239: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	10,  // 240: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	24,  // 241: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	65,  // 242: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	67,  // 243: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	69,  // 244: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	71,  // 245: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	74,  // 246: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	76,  // 247: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	94,  // 248: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	106, // 249: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	96,  // 250: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	104, // 251: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	98,  // 252: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	100, // 253: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	102, // 254: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	108, // 255: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	110, // 256: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	112, // 257: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	114, // 258: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	116, // 259: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	12,  // 260: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	14,  // 261: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	20,  // 262: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	22,  // 263: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	118, // 264: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	120, // 265: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	122, // 266: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	124, // 267: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	126, // 268: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	128, // 269: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	142, // 270: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	144, // 271: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	146, // 272: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	149, // 273: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	151, // 274: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	159, // 275: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	161, // 276: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	163, // 277: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	165, // 278: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	168, // 279: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	170, // 280: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	172, // 281: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	174, // 282: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	178, // 283: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	180, // 284: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	182, // 285: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	184, // 286: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	186, // 287: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	188, // 288: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	190, // 289: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	192, // 290: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	195, // 291: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	83,  // 292: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	79,  // 293: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	81,  // 294: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	85,  // 295: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	87,  // 296: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	89,  // 297: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	92,  // 298: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	203, // 299: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	197, // 300: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	199, // 301: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	201, // 302: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	207, // 303: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	209, // 304: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	211, // 305: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	222, // 306: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	214, // 307: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	218, // 308: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	220, // 309: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	216, // 310: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
+	59,  // 311: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
+	134, // 312: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
+	140, // 313: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
+	33,  // 314: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
+	39,  // 315: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
+	38,  // 316: tertulia.v1.ExtendedService.SyncWorkspace:output_type -> tertulia.v1.SyncWorkspaceResponse
+	155, // 317: tertulia.v1.ExtendedService.LinkCandidates:output_type -> tertulia.v1.LinkCandidatesResponse
+	157, // 318: tertulia.v1.ExtendedService.ConfirmLink:output_type -> tertulia.v1.ConfirmLinkResponse
+	136, // 319: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
+	138, // 320: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
+	130, // 321: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
+	132, // 322: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
+	233, // 323: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	235, // 324: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	238, // 325: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	240, // 326: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	242, // 327: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	244, // 328: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	250, // 329: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	252, // 330: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	254, // 331: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	256, // 332: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	258, // 333: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	235, // [235:334] is the sub-list for method output_type
+	136, // [136:235] is the sub-list for method input_type
+	136, // [136:136] is the sub-list for extension type_name
+	136, // [136:136] is the sub-list for extension extendee
+	0,   // [0:136] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -19280,14 +19359,14 @@ func file_tertulia_v1_tertulia_proto_init() {
 		(*MessagesResponse_CaughtUp)(nil),
 		(*MessagesResponse_Reader)(nil),
 	}
-	file_tertulia_v1_tertulia_proto_msgTypes[193].OneofWrappers = []any{}
+	file_tertulia_v1_tertulia_proto_msgTypes[194].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   263,
+			NumMessages:   264,
 			NumExtensions: 0,
 			NumServices:   12,
 		},

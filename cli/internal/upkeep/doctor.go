@@ -267,7 +267,8 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 	default:
 		x.pass("ports", "%s; reachability from other networks has not been tested", ports)
 	}
-	x.examineInternet(s.Internet)
+	x.examineInternet(words.InternetState(s.Internet))
+	x.examineInternet(words.Announcements(s.Announcements))
 	rooms, _ := c.Rooms(ctx) // on error, stalled joins are not reported
 	x.examinePeers(&s, rooms, membersAmong(ctx, c, &s), ports)
 	x.examineWarnings(&s)
@@ -275,8 +276,8 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 
 // examineInternet reports the state of the search for members in other networks. A hindered search is only advice,
 // because the members may be reached in other ways.
-func (x *examination) examineInternet(state chat.InternetState) {
-	message, hint := words.InternetState(state)
+// examineInternet reports a fact about the search. A hint means that the search is hindered.
+func (x *examination) examineInternet(message, hint string) {
 	switch {
 	case hint != "":
 		x.note("internet", message, hint)

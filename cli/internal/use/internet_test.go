@@ -56,3 +56,16 @@ func TestStatusExplainsNetworkObstacleInsteadOfSuggestingRecovery(t *testing.T) 
 		t.Errorf("recovery is advised:\n%s", out)
 	}
 }
+
+func TestStatusSaysHowManyDHTNodesStoreTheAnnouncements(t *testing.T) {
+	n := apitest.New()
+	n.Answers.Status = chat.Status{Internet: chat.InternetReady, Announcements: chat.Announcements{Needed: 3, Stored: 2, Fewest: 4}}
+	_, out, _ := commands.Ask(t, n, "status")
+	if !strings.Contains(out, "2 of 3 stored, each at 4 or more") || !strings.Contains(out, "keeps trying") {
+		t.Errorf("status prints\n%s", out)
+	}
+	_, out, _ = commands.Ask(t, n, "status", "--json")
+	if !strings.Contains(out, `"announcements":{"needed":3,"stored":2,"fewest_nodes":4}`) {
+		t.Errorf("status --json prints %s", out)
+	}
+}

@@ -86,8 +86,9 @@ type statusLine struct {
 	Relay    statusRelay       `json:"relay"`
 	Mailbox  *statusMailbox    `json:"mailbox,omitempty"`
 
-	Internet    chat.InternetState `json:"internet,omitempty"`
-	Unconverted int                `json:"unconverted_percent,omitempty"`
+	Internet      chat.InternetState `json:"internet,omitempty"`
+	Announcements chat.Announcements `json:"announcements,omitzero"`
+	Unconverted   int                `json:"unconverted_percent,omitempty"`
 }
 
 type statusWarning struct {
@@ -172,8 +173,9 @@ func newStatusLine(s chat.Status) statusLine {
 		Relay:    statusRelay(s.Relay),
 		Mailbox:  newStatusMailbox(s.Mailbox),
 
-		Internet:    s.Internet,
-		Unconverted: s.Unconverted,
+		Internet:      s.Internet,
+		Announcements: s.Announcements,
+		Unconverted:   s.Unconverted,
 	}
 	for _, w := range s.Warnings {
 		message, hint := terminal.WarningWords(w)
@@ -343,6 +345,9 @@ func statusWords(s chat.Status, rooms []chat.Room) string {
 		say("  listens on %s", addr)
 	}
 	if message, hint := words.InternetState(s.Internet); message != "" && !s.Internet.IsOff() {
+		say("  %s", strings.TrimSpace(message+" "+hint))
+	}
+	if message, hint := words.Announcements(s.Announcements); message != "" {
 		say("  %s", strings.TrimSpace(message+" "+hint))
 	}
 	if s.Unconverted > 0 {

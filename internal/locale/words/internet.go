@@ -1,6 +1,10 @@
 package words
 
-import "tertulia/chat"
+import (
+	"fmt"
+
+	"tertulia/chat"
+)
 
 // Causes and remedies that several texts share.
 const (
@@ -59,6 +63,22 @@ func InternetState(s chat.InternetState) (message, hint string) {
 		return search + "is on, but few of them can be reached. " + randomHere, hotspotHint
 	}
 	return "", ""
+}
+
+// Announcements says how well absent members and invited people can find the node. The message is "" if nobody is awaited, and
+// the hint is "" if all of them can.
+func Announcements(a chat.Announcements) (message, hint string) {
+	if a.Needed == 0 {
+		return "", ""
+	}
+	message = fmt.Sprintf("Announcements for absent members and open invites: %d of %d stored", a.Stored, a.Needed)
+	if a.Stored > 0 {
+		message += fmt.Sprintf(", each at %d or more of the closest DHT nodes", a.Fewest)
+	}
+	if a.Stored < a.Needed {
+		hint = "Until an announcement is stored, its reader may not find this node. The node keeps trying, recent rooms first."
+	}
+	return message + ".", hint
 }
 
 // Elsewhere says what helps if absent members are running in other networks.

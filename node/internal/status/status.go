@@ -85,6 +85,9 @@ func (rp *Reporter) Status(ctx context.Context) (chat.Status, error) {
 		s.Outside = chat.OutsideNo
 	}
 	s.Internet = rp.Internet(ctx)
+	if s.Internet != "" {
+		s.Announcements = chat.Announcements(rp.host.Net.Announcements())
+	}
 	s.Warnings = append(rp.Causes(ctx), rp.warnings(&s)...)
 	s.Warnings = append(s.Warnings, rp.UnreachedMailboxes(ctx, s.Warnings, rp.host.Now())...)
 	rp.host.AddRefusals(s.Refused)

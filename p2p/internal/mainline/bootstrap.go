@@ -23,8 +23,7 @@ func (c *Client) AddNodes(nodes []netip.AddrPort) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, node := range slices.Backward(nodes) {
-		usable := node.Addr().Is4() && IsPublic(node.Addr()) && node.Port() != 0
-		if usable && !slices.Contains(c.hints, node) {
+		if isPublicNode(node) && !slices.Contains(c.hints, node) {
 			c.hints = slices.Insert(c.hints, 0, node)
 		}
 	}

@@ -124,6 +124,16 @@ func (c *Client) query(ctx context.Context, node contact, method string, args be
 	return c.exchange(ctx, node, method, args)
 }
 
+// queryHolder is like query, for a node that has answered before. It gives up as soon as the reply is overdue.
+func (c *Client) queryHolder(ctx context.Context, h *holder, method string, args bencode.Dict) (reply, error) {
+	if err := c.awaitTurn(ctx, h.addr); err != nil {
+		return reply{}, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, max(c.patience(), 2*h.reply.rtt))
+	defer cancel()
+	return c.exchange(ctx, h.contact, method, args)
+}
+
 // exchange sends a query and waits for the reply. It adds the client's ID to args.
 func (c *Client) exchange(ctx context.Context, node contact, method string, args bencode.Dict) (reply, error) {
 	// libtorrent adds the sender of a put to its routing table even if the sender is read-only. The farthest ID
@@ -156,12 +166,13 @@ func (c *Client) exchange(ctx context.Context, node contact, method string, args
 		if r.refused {
 			return reply{}, ErrNoAnswer
 		}
-		c.recordReply(node.addr, r, time.Since(sent))
+		r.rtt = time.Since(sent)
+		c.recordReply(node.addr, r)
 		return r, nil
 	}
 }
 
-func (c *Client) recordReply(from netip.AddrPort, r reply, rtt time.Duration) {
+func (c *Client) recordReply(from netip.AddrPort, r reply) {
 	c.known.Add(from, contact{id: r.id, addr: from})
 	if mayRefer(from, r.observed) {
 		c.observer.add(from.Addr(), r.observed)
@@ -169,9 +180,9 @@ func (c *Client) recordReply(from netip.AddrPort, r reply, rtt time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.rtt == 0 {
-		c.rtt = rtt
+		c.rtt = r.rtt
 	}
-	c.rtt += (rtt - c.rtt) / 4
+	c.rtt += (r.rtt - c.rtt) / 4
 }
 
 // patience returns how long to wait for a node before going on without it. Many listed nodes have left the DHT, so

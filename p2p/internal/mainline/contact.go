@@ -26,6 +26,8 @@ type contact struct {
 	addr netip.AddrPort // always IPv4
 }
 
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+
 // hasDerivedID reports whether the node's ID is derived from its IP address, as BEP 42 requires. Such a node cannot
 // have chosen its position in order to watch or suppress an item.
 func (c contact) hasDerivedID() bool {
@@ -35,21 +37,8 @@ func (c contact) hasDerivedID() bool {
 	)
 	input := binary.BigEndian.Uint32(c.addr.Addr().AsSlice()) & addressMask
 	input |= uint32(c.id[idSize-1]) << 29
-	sum := crc32.Checksum(binary.BigEndian.AppendUint32(nil, input), crc32.MakeTable(crc32.Castagnoli))
+	sum := crc32.Checksum(binary.BigEndian.AppendUint32(nil, input), castagnoli)
 	return sum>>freeBits == binary.BigEndian.Uint32(c.id[:])>>freeBits
-}
-
-// compare orders nodes by how suitable they are for storing the item with this ID: first the nodes with a derived
-// ID, and then the closest.
-func (id nodeID) compare(a, b contact) int {
-	aDerived, bDerived := a.hasDerivedID(), b.hasDerivedID()
-	switch {
-	case aDerived && !bDerived:
-		return -1
-	case bDerived && !aDerived:
-		return 1
-	}
-	return id.compareDistance(a, b)
 }
 
 // compareDistance orders nodes by their distance from id.
@@ -68,4 +57,9 @@ var carrierNAT = netip.MustParsePrefix("100.64.0.0/10")
 // IsPublic reports whether ip is a unicast address outside the private, loopback and link-local ranges.
 func IsPublic(ip netip.Addr) bool {
 	return ip.IsGlobalUnicast() && !ip.IsPrivate() && !carrierNAT.Contains(ip)
+}
+
+// isPublicNode reports whether addr can be the address of a node in the public DHT.
+func isPublicNode(addr netip.AddrPort) bool {
+	return addr.Addr().Is4() && IsPublic(addr.Addr()) && addr.Port() != 0
 }

@@ -11,9 +11,9 @@ import (
 )
 
 const (
-	replicas      = 4  // nodes that store an item
-	startContacts = 16 // known nodes from which a lookup starts
-	maxQueries    = 64 // queries of one lookup
+	startContacts = 16  // known nodes from which a lookup starts
+	maxQueries    = 256 // queries of one lookup
+	lookupWidth   = 8   // how many of the closest candidates are asked at once
 )
 
 // progress is the state of a lookup's query to one node.
@@ -32,46 +32,66 @@ type candidate struct {
 	contact
 	progress progress
 	reply    reply // set once progress is answered
+	listings int   // how many replies have listed this address
+	queries  int
 }
 
-// lookup is an iterative Kademlia search for the nodes that should store an item.
+// lookup is an iterative Kademlia search for the nodes that should store an item. Most listed nodes may be silent, so the
+// closest nodes that have answered can be far from the target. A lookup therefore goes on until it has found enough nodes in the
+// target's neighbourhood (neighbourhood.go).
 type lookup struct {
 	client     *Client
 	target     nodeID
-	candidates []*candidate // in the order of target.compare
+	candidates []*candidate   // the closest first
+	listings   map[nodeID]int // how many replies have listed each ID
 	queries    int
 	updates    chan candidate // has room for two updates from each query
 	tasks      sync.WaitGroup
 }
 
-// findHolders returns the replies of the nodes that should store the item with the ID target. It returns nil if no
-// node answers. previous has the nodes of an earlier result, which shorten the search.
-func (c *Client) findHolders(ctx context.Context, target nodeID, previous []contact) []candidate {
-	known := c.known.Values()
-	slices.SortFunc(known, target.compare)
-	start := slices.Concat(previous, known[:min(len(known), startContacts)])
-	if holders := c.search(ctx, target, start); len(holders) > 0 {
-		return holders
-	}
-	return c.search(ctx, target, c.bootstrap(ctx))
-}
-
-// search runs one lookup from the given contacts.
-func (c *Client) search(ctx context.Context, target nodeID, start []contact) []candidate {
-	l := &lookup{client: c, target: target, updates: make(chan candidate, 2*maxQueries)}
+// findHolders returns the nodes that should store the item with the ID target, the best first. It returns nil if no
+// node answers. previous has nodes that are expected among the result, which shorten the search.
+func (c *Client) findHolders(ctx context.Context, target nodeID, previous []contact) []holder {
+	l := &lookup{client: c, target: target, listings: map[nodeID]int{}, updates: make(chan candidate, 2*maxQueries)}
 	ctx, cancel := context.WithCancel(ctx)
 	defer l.tasks.Wait()
 	defer cancel()
-	l.add(start)
-	for l.advance(ctx) {
+	known := c.known.Values()
+	slices.SortFunc(known, target.compareDistance)
+	l.search(ctx, slices.Concat(previous, known[:min(len(known), startContacts)]))
+	if !l.hasArrived() && l.queries < maxQueries && ctx.Err() == nil {
+		l.search(ctx, c.bootstrap(ctx))
+	}
+	if ctx.Err() != nil {
+		return nil
+	}
+	return l.finish()
+}
+
+// search adds contacts to the candidates, and asks until no reply is worth waiting for. Once enough of the neighbourhood has
+// answered, the other nodes there get only a short time.
+func (l *lookup) search(ctx context.Context, contacts []contact) {
+	l.add(contacts)
+	var end <-chan time.Time
+	for {
+		area := l.neighbourhood()
+		if !area.hasEnough() {
+			end = nil
+		} else if end == nil {
+			end = time.After(l.client.patience())
+		}
+		if !l.advance(ctx, &area) {
+			return
+		}
 		select {
 		case <-ctx.Done():
-			return nil
+			return
+		case <-end:
+			return
 		case update := <-l.updates:
 			l.apply(update)
 		}
 	}
-	return l.finish()
 }
 
 // find returns the candidate with an address, or nil.
@@ -86,39 +106,44 @@ func (l *lookup) find(addr netip.AddrPort) *candidate {
 
 func (l *lookup) add(contacts []contact) {
 	for _, c := range contacts {
-		if l.find(c.addr) == nil {
-			l.candidates = append(l.candidates, &candidate{contact: c})
+		if known := l.find(c.addr); known != nil {
+			known.listings++
+		} else {
+			l.candidates = append(l.candidates, &candidate{contact: c, listings: 1})
 		}
 	}
-	slices.SortFunc(l.candidates, func(a, b *candidate) int { return l.target.compare(a.contact, b.contact) })
+	slices.SortFunc(l.candidates, func(a, b *candidate) int { return l.target.compareDistance(a.contact, b.contact) })
 }
 
-// advance sends the next queries, and reports whether a reply is worth waiting for. It also asks the closest nodes
-// that lack a derived ID, because they may be the only ones that know the right holders.
-func (l *lookup) advance(ctx context.Context) bool {
-	closest := slices.Clone(l.candidates)
-	slices.SortFunc(closest, func(a, b *candidate) int { return l.target.compareDistance(a.contact, b.contact) })
-	awaitsBest := l.askFirst(ctx, l.candidates)
-	awaitsClosest := l.askFirst(ctx, closest)
-	return awaitsBest || awaitsClosest
-}
-
-// askFirst makes sure that the first live candidates of a list are asked, and reports whether a reply is pending.
-func (l *lookup) askFirst(ctx context.Context, candidates []*candidate) bool {
+// advance sends the next queries, and reports whether a reply is worth waiting for.
+func (l *lookup) advance(ctx context.Context, area *neighbourhood) bool {
+	hasAnswered := map[nodeID]bool{} // other addresses of these nodes are outdated
+	for _, c := range l.candidates {
+		if c.progress == answered {
+			hasAnswered[c.id] = true
+		}
+	}
 	count := map[progress]int{}
-	for _, c := range candidates {
-		if c.progress == unasked && l.queries < maxQueries {
+	for _, c := range l.candidates {
+		if hasAnswered[c.id] {
+			continue
+		}
+		isNeeded := count[asked] < lookupWidth && !area.hasEnough()
+		if !isNeeded && !area.contains(c.contact) {
+			break
+		}
+		// A packet may have been lost. An address that several nodes list is less likely to be outdated.
+		isWorthRepeating := c.progress == overdue && c.queries == 1 && c.listings > 1 && area.contains(c.contact)
+		if (c.progress == unasked || isWorthRepeating) && l.queries < maxQueries {
 			l.queries++
+			c.queries++
 			c.progress = asked
 			node := c.contact
 			l.tasks.Go(func() { l.ask(ctx, node) })
 		}
 		count[c.progress]++
-		if count[asked]+count[answered] == replicas {
-			return count[asked] > 0
-		}
 	}
-	return count[asked]+count[overdue] > 0
+	return count[asked] > 0 || count[overdue] > 0 && len(hasAnswered) == 0
 }
 
 // ask queries one node, and reports the progress through l.updates.
@@ -130,30 +155,34 @@ func (l *lookup) ask(ctx context.Context, node contact) {
 	late := time.AfterFunc(l.client.patience(), func() { l.updates <- candidate{contact: node, progress: overdue} })
 	defer late.Stop()
 	r, err := l.client.exchange(ctx, node, "get", bencode.Dict{"target": string(l.target[:])})
-	if err != nil || r.token == "" {
+	actual := contact{id: r.id, addr: node.addr}
+	if err != nil || r.token == "" || l.target.isCrowdedBy(actual) {
 		l.updates <- candidate{contact: node, progress: failed, reply: r}
 		return
 	}
-	node.id = r.id
-	l.updates <- candidate{contact: node, progress: answered, reply: r}
+	l.updates <- candidate{contact: actual, progress: answered, reply: r}
 }
 
 func (l *lookup) apply(update candidate) {
 	c := l.find(update.addr)
-	if update.progress > c.progress {
-		*c = update
-		l.add(update.reply.usableContacts(update.addr))
+	if c.progress == answered || update.progress <= c.progress {
+		return
 	}
+	c.contact, c.progress, c.reply = update.contact, update.progress, update.reply
+	contacts := update.reply.usableContacts(update.addr)
+	if slices.ContainsFunc(contacts, l.target.isCrowdedBy) {
+		contacts = slices.DeleteFunc(contacts, func(listed contact) bool { return !listed.hasDerivedID() })
+	}
+	for _, listed := range contacts {
+		l.listings[listed.id]++
+	}
+	l.add(contacts)
 }
 
-// finish returns the best nodes that answered, and makes the client forget the nodes that did not. If no node
-// answered, this computer is probably offline, so the client keeps them all.
-func (l *lookup) finish() (holders []candidate) {
-	for _, c := range l.candidates {
-		if c.progress == answered && len(holders) < replicas {
-			holders = append(holders, *c)
-		}
-	}
+// finish returns the holders, and makes the client forget the nodes that did not answer. If no node answered, this computer
+// is probably offline, so the client keeps them all.
+func (l *lookup) finish() []holder {
+	holders := l.holders()
 	if len(holders) == 0 {
 		return nil
 	}

@@ -23,10 +23,12 @@ type testClient struct {
 	mu     sync.Mutex
 	tamper func(message, body bencode.Dict, from *netip.AddrPort)
 	sent   []netip.AddrPort
+
+	roundTrip func(to netip.AddrPort) time.Duration
 }
 
 func newTestClient(dht *dhttest.DHT, seeds ...string) *testClient {
-	c := &testClient{}
+	c := &testClient{roundTrip: func(netip.AddrPort) time.Duration { return 80 * time.Millisecond }}
 	c.Client = New(Config{Seeds: seeds, Send: func(packet []byte, to netip.AddrPort) error {
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -38,7 +40,7 @@ func newTestClient(dht *dhttest.DHT, seeds ...string) *testClient {
 		if c.tamper != nil {
 			c.tamper(message, message["r"].(bencode.Dict), &to)
 		}
-		time.AfterFunc(80*time.Millisecond, func() { c.Receive(bencode.Encode(nil, message), to) })
+		time.AfterFunc(c.roundTrip(to), func() { c.Receive(bencode.Encode(nil, message), to) })
 		return nil
 	}})
 	return c
@@ -63,7 +65,7 @@ func TestWrittenItemCanBeReadAndPolledByAnotherClient(t *testing.T) {
 		}
 		write(t, writer, "second")
 		polled := ""
-		for range 2 * replicas {
+		for range 2 * maxHolders {
 			item, _ := reader.Poll(t.Context())
 			polled += string(item.Value)
 		}
@@ -149,7 +151,7 @@ func TestEndlessReferralsAreBoundedAndStayOutOfTheLocalNetwork(t *testing.T) {
 		c.AddNodes([]netip.AddrPort{netip.MustParseAddrPort("192.168.1.1:53")})
 		c.tamper = func(_, body bencode.Dict, _ *netip.AddrPort) {
 			nodes := ""
-			for prefix := range strings.FieldsSeq("7f00 c0a8 a9fe e000 c612 c612 c612 c612 c612 c612 c612 c612") {
+			for prefix := range strings.FieldsSeq("7f00 c0a8 a9fe e000 f800 f800 f800 f800 f800 f800 f800 f800") {
 				packed := make([]byte, contactSize)
 				rand.Read(packed)
 				hex.Decode(packed[idSize:], []byte(prefix))
@@ -163,7 +165,7 @@ func TestEndlessReferralsAreBoundedAndStayOutOfTheLocalNetwork(t *testing.T) {
 			t.Errorf("sent %d queries", len(c.sent))
 		}
 		for _, to := range c.sent {
-			if !strings.HasPrefix(to.String(), "198.18.") {
+			if !netip.MustParsePrefix(dhttest.Addresses).Contains(to.Addr()) {
 				t.Errorf("sent a query to %s", to)
 			}
 		}
@@ -203,29 +205,13 @@ func TestObservedNATMappingFollowsMajorityOfRecentReports(t *testing.T) {
 	}
 }
 
-func TestNodeWithBEP42IDIsPreferredToCloserNodeWithoutOne(t *testing.T) {
+func TestOnlyANodeWithoutABEP42IDCanCrowdATarget(t *testing.T) {
 	derived := contact{addr: netip.MustParseAddrPort("124.31.75.21:1")} // the first example of BEP 42
 	derived.id = nodeID{0: 0x5f, 1: 0xbf, 2: 0xbf, 19: 1}
-	var target nodeID
-	if target.compare(derived, contact{id: target, addr: home}) >= 0 {
-		t.Error("the node with a chosen ID comes first")
+	target := derived.id
+	if target.isCrowdedBy(derived) || !target.isCrowdedBy(contact{id: target, addr: home}) {
+		t.Error("a chosen ID is not told from a derived one")
 	}
-}
-
-func TestLookupStillQueriesCloserNodesWithoutBEP42ID(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := newTestClient(dhttest.New(1))
-		l := &lookup{client: c.Client, updates: make(chan candidate, 2*maxQueries)}
-		for port := range uint16(replicas) {
-			addr := netip.AddrPortFrom(netip.MustParseAddr("124.31.75.21"), port)
-			far := contact{id: nodeID{0: 0x5f, 1: 0xbf, 2: 0xbf, 19: 1}, addr: addr}
-			l.candidates = append(l.candidates, &candidate{contact: far, progress: answered})
-		}
-		l.add([]contact{{id: l.target, addr: home}})
-		if !l.advance(t.Context()) {
-			t.Error("the lookup ends without asking the closest node")
-		}
-	})
 }
 
 func FuzzParseReply(f *testing.F) {
@@ -247,20 +233,5 @@ func FuzzParseReply(f *testing.F) {
 				t.Errorf("%s would be queried", c.addr)
 			}
 		}
-	})
-}
-
-func TestItemsWrittenByOneClientAreFoundByAnotherWithDifferentSeeds(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		dht := dhttest.New(100_000)
-		a, b := newTestClient(dht, dhttest.Seed), newTestClient(dht, "198.18.200.1:6881", "198.18.200.2:6881")
-		start := time.Now()
-		for n := range byte(50) {
-			write(t, a.Slot([32]byte{n}), "found")
-			if item, _ := b.Slot([32]byte{n}).Read(t.Context()); item.Value == nil {
-				t.Errorf("item %d is not found", n)
-			}
-		}
-		t.Logf("a lookup takes %s and %d bytes", time.Since(start)/100, b.Traffic()/50)
 	})
 }

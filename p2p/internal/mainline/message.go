@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"time"
 
 	"tertulia/internal/bencode"
 )
@@ -46,6 +47,7 @@ type reply struct {
 	token     string         // authorizes a put
 	item      Item           // not verified; see verifiedItem
 	signature string
+	rtt       time.Duration // set by Client.exchange
 }
 
 // parseReply decodes a response or an error message. The result shares no memory with the packet.

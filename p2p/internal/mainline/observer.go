@@ -8,7 +8,7 @@ import (
 
 const (
 	// maxObservations is small enough that the replies of one lookup outvote all earlier ones.
-	maxObservations = replicas + 1
+	maxObservations = minHolders + 1
 	// randomPortsProof is how many nodes must all report different addresses to show that ports are random.
 	randomPortsProof = 3
 )

@@ -6,12 +6,20 @@ import (
 	"crypto/sha1"
 	"errors"
 	"math"
+	"net/netip"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"tertulia/internal/bencode"
+)
+
+const (
+	// EnoughHolders is how many of the closest nodes must store an item, so that a reader very likely finds one of them.
+	EnoughHolders = 2
+
+	polledHolders = 3 // Poll asks only the best holders, which a writer is most likely to have found too
+	putAttempts   = 2
 )
 
 var errNotStorable = errors.New("mainline: the value is too large, or the item has used up its sequence numbers")
@@ -23,8 +31,11 @@ type Slot struct {
 	key     ed25519.PrivateKey
 	public  ed25519.PublicKey
 	target  nodeID
-	holders []candidate // the result of the latest lookup; Poll rotates it
-	seen    int64       // the highest sequence number that was read or written
+	holders []holder  // the result of the latest lookup
+	hints   []contact // see Expect
+	polls   int       // selects the holder that Poll asks next
+	stored  int       // see Stored
+	seen    int64     // the highest sequence number that was read or written
 }
 
 // Slot returns the slot whose signing key has the given seed.
@@ -34,10 +45,33 @@ func (c *Client) Slot(seed [ed25519.SeedSize]byte) *Slot {
 	return &Slot{client: c, key: key, public: public, target: sha1.Sum(public)}
 }
 
+// Polled returns the addresses of the holders that Poll asks.
+func (s *Slot) Polled() (addrs []netip.AddrPort) {
+	for _, h := range s.holders[:min(len(s.holders), polledHolders)] {
+		addrs = append(addrs, h.addr)
+	}
+	return addrs
+}
+
+// Expect makes the next lookup start at a result of Polled by another client. It ignores all but public IPv4 addresses.
+func (s *Slot) Expect(addrs []netip.AddrPort) {
+	s.hints = nil
+	for _, addr := range addrs[:min(len(addrs), polledHolders)] {
+		isHolder := slices.ContainsFunc(s.holders, func(h holder) bool { return h.addr == addr })
+		if isPublicNode(addr) && !isHolder {
+			s.hints = append(s.hints, contact{id: s.target, addr: addr}) // the reply corrects the ID
+		}
+	}
+}
+
+// Stored returns how many of the closest nodes have accepted the latest Write.
+func (s *Slot) Stored() int { return s.stored }
+
 // Read asks all holders, and returns the newest item. It returns the zero value if the slot is empty, or has only
 // versions older than one that was seen before.
 func (s *Slot) Read(ctx context.Context) (newest Item, err error) {
-	var previous []contact
+	previous := s.hints
+	s.hints = nil
 	for _, holder := range s.holders {
 		previous = append(previous, holder.contact)
 	}
@@ -55,7 +89,8 @@ func (s *Slot) Read(ctx context.Context) (newest Item, err error) {
 }
 
 // Poll asks a single holder, a different one each time, for an item that is newer than all seen before. It returns
-// the zero value if there is none. If the holder does not answer, Poll asks the others and replaces it.
+// the zero value if there is none. If the holder does not answer, Poll asks the next one, and makes a lookup only
+// if none answers.
 func (s *Slot) Poll(ctx context.Context) (Item, error) {
 	seen := s.seen
 	item, err := s.askNextHolder(ctx)
@@ -69,18 +104,21 @@ func (s *Slot) Poll(ctx context.Context) (Item, error) {
 	return item, nil
 }
 
+// askNextHolder returns the item of the next polled holder that answers.
 func (s *Slot) askNextHolder(ctx context.Context) (Item, error) {
-	if len(s.holders) == 0 {
-		return Item{}, ErrNoAnswer
+	count := min(len(s.holders), polledHolders)
+	for range count {
+		s.polls++
+		r, err := s.client.queryHolder(ctx, &s.holders[s.polls%count], "get", bencode.Dict{
+			"target": string(s.target[:]),
+			"seq":    s.seen,
+			"want":   []any{}, // asks for no list of nodes (BEP 32), which would be most of the reply
+		})
+		if err == nil {
+			return r.verifiedItem(s.public), nil
+		}
 	}
-	holder := s.holders[0]
-	s.holders = slices.Concat(s.holders[1:], s.holders[:1])
-	r, err := s.client.query(ctx, holder.contact, "get", bencode.Dict{
-		"target": string(s.target[:]),
-		"seq":    s.seen,
-		"want":   []any{}, // asks for no list of nodes (BEP 32), which would be most of the reply
-	})
-	return r.verifiedItem(s.public), err
+	return Item{}, ErrNoAnswer
 }
 
 // Write replaces the item, and fails unless a node has accepted it. It must directly follow a successful Read, which
@@ -91,26 +129,38 @@ func (s *Slot) Write(ctx context.Context, value []byte) error {
 	}
 	item := Item{Seq: max(s.seen+1, time.Now().UnixMicro()), Value: value}
 	signature := ed25519.Sign(s.key, item.signedBytes())
-	var accepted atomic.Bool
+	accepted := make([]bool, len(s.holders))
 	var puts sync.WaitGroup
-	for _, holder := range s.holders {
-		puts.Go(func() {
-			_, err := s.client.query(ctx, holder.contact, "put", bencode.Dict{
-				"token": holder.reply.token,
-				"k":     string(s.public),
-				"seq":   item.Seq,
-				"sig":   string(signature),
-				"v":     string(value),
-			})
-			if err == nil {
-				accepted.Store(true)
-			}
-		})
+	for i := range s.holders {
+		puts.Go(func() { accepted[i] = s.put(ctx, &s.holders[i], item, signature) })
 	}
 	puts.Wait()
-	if !accepted.Load() {
+	s.stored = 0
+	for i, h := range s.holders {
+		if accepted[i] && h.isClosest {
+			s.stored++
+		}
+	}
+	if !slices.Contains(accepted, true) {
 		return ErrNoAnswer
 	}
 	s.seen = item.Seq
 	return nil
+}
+
+// put sends an item to a holder, and reports whether the holder has accepted it.
+func (s *Slot) put(ctx context.Context, h *holder, item Item, signature []byte) bool {
+	for range putAttempts {
+		_, err := s.client.queryHolder(ctx, h, "put", bencode.Dict{
+			"token": h.reply.token,
+			"k":     string(s.public),
+			"seq":   item.Seq,
+			"sig":   string(signature),
+			"v":     string(item.Value),
+		})
+		if !errors.Is(err, context.DeadlineExceeded) {
+			return err == nil
+		}
+	}
+	return false
 }

@@ -6,13 +6,13 @@ import (
 )
 
 const (
-	dailyBytes   = 11_000_000 // refill of the budget
-	burstBytes   = 2_000_000  // capacity of the budget, which is full at the start
+	dailyBytes   = 14_000_000 // refill of the budget
+	burstBytes   = 3_000_000  // capacity of the budget, which is full at the start
 	serverFactor = 10         // multiplies both at a server
 )
 
 // The share of the budget that must be left for each kind of work, so that less important work stops first. Polling
-// the inbox and answering calls are charged, but never wait.
+// the inbox, answering calls and new invites (channel.isAwaited) are charged, but never wait.
 const (
 	reserveForFavourites = 0.01
 	reserveForRetries    = 0.25

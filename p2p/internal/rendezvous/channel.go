@@ -65,11 +65,14 @@ func (c Channel) leadsTo(d ordering.DeviceKey) bool {
 
 // A visit is a full lookup of a channel's slot. A check is a single query for changes since then.
 const (
-	visitInterval = 80 * time.Minute // with jitter, still below the two hours after which items may expire
+	itemLifetime  = 2 * time.Hour    // after which DHT nodes may drop an item
+	visitInterval = 80 * time.Minute // with jitter, still below itemLifetime
 
 	// A guest visits with this backoff, and calls the host again each time.
 	minVisitDelay = 20 * time.Second
 	maxVisitDelay = 15 * time.Minute
+
+	minRewriteDelay = 5 * time.Second // see channel.write
 
 	minCheckDelay = 2 * time.Second
 	maxCheckDelay = 20 * time.Second
@@ -86,17 +89,27 @@ type channel struct {
 	Channel // immutable, and without Paused
 
 	// Finder.mu guards these fields.
-	paused   bool
-	removed  bool      // SetChannels has dropped the channel
-	outdated bool      // the channel must be restarted when it is next active
-	busy     bool      // Finder.serve is running, and owns the fields below
-	due      time.Time // of the next step
-	served   time.Time // when the last step ended; the channel that has waited longest goes first
+	paused    bool
+	removed   bool      // SetChannels has dropped the channel
+	outdated  bool      // the channel must be restarted when it is next active
+	busy      bool      // Finder.serve is running, and owns the fields below
+	due       time.Time // of the next step
+	served    time.Time // when the last step ended; the channel that has waited longest goes first
+	active    bool      // somebody is awaited through the channel
+	lastWrite           // a copy of progress.written
 
 	favourite bool // see favourites; other members' channels get no checks
 	keys      periodKeys
 	slot      *mainline.Slot // nil before the first visit
+	otherKeys periodKeys
+	otherSlot *mainline.Slot // see readOtherPeriod
 	progress
+}
+
+// lastWrite is the result of a channel's latest write, or the zero value before its first one.
+type lastWrite struct {
+	stored   int // how many of the closest DHT nodes have accepted it
+	storedAt time.Time
 }
 
 // newChannel returns a channel with a random place in the queue, so that short runs do not all serve the same ones.
@@ -106,12 +119,15 @@ func newChannel(c Channel) *channel {
 
 // progress is the part of a channel's state that a restart resets.
 type progress struct {
-	nextVisit time.Time
-	visits    int
-	failures  int // consecutive
-	checks    int
-	ours      []byte   // the sealed announcement that this node wrote last
-	theirs    [][]byte // the sealed announcements of others that were handled last
+	started    time.Time
+	nextVisit  time.Time
+	weakWrites int // consecutive writes that too few of the closest DHT nodes have stored
+	written    lastWrite
+	visits     int
+	failures   int // consecutive
+	checks     int
+	ours       []byte   // the sealed announcement that this node wrote last
+	theirs     [][]byte // the sealed announcements of others that were handled last
 }
 
 // step visits or checks a channel, and returns the delay before the next step, also after an error.
@@ -188,7 +204,22 @@ func (f *Finder) announce(ctx context.Context, c *channel, theirs [][]byte) erro
 		return nil
 	}
 	c.ours = sealForChannel(own, f.cfg.Key, c.keys)
-	return c.slot.Write(ctx, pack(slices.Insert(theirs, 0, c.ours)))
+	return c.write(ctx, theirs)
+}
+
+// write stores c.ours, followed by as many other sealed parts as fit. If too few of the closest DHT nodes accept the item, the
+// other side may not find it, so the next visit comes sooner.
+func (c *channel) write(ctx context.Context, others [][]byte) error {
+	err := c.slot.Write(ctx, pack(slices.Insert(others, 0, c.ours)))
+	c.written = lastWrite{stored: c.slot.Stored(), storedAt: time.Now()}
+	if c.written.stored >= mainline.EnoughHolders {
+		c.weakWrites = 0
+		return err
+	}
+	delay := jitter(backoff.Delay(minRewriteDelay, visitInterval, c.weakWrites))
+	c.nextVisit = time.Now().Add(min(delay, time.Until(c.nextVisit)))
+	c.weakWrites++
+	return err
 }
 
 // check looks for a change of the channel since the last step.
@@ -213,9 +244,12 @@ func (f *Finder) check(ctx context.Context, c *channel, key channelKey) error {
 
 // readOtherPeriod looks for the announcement of a device whose clock differs by up to half a period.
 func (f *Finder) readOtherPeriod(ctx context.Context, c *channel, key channelKey) error {
-	keys := key.forPeriod(key.nearestOtherPeriod(f.now()))
-	item, err := f.cfg.DHT.Slot(keys.slot).Read(ctx)
-	f.handleItem(ctx, c, item, keys)
+	if keys := key.forPeriod(key.nearestOtherPeriod(f.now())); keys != c.otherKeys {
+		c.otherKeys = keys
+		c.otherSlot = f.cfg.DHT.Slot(keys.slot)
+	}
+	item, err := c.otherSlot.Read(ctx)
+	f.handleItem(ctx, c, item, c.otherKeys)
 	return err
 }
 

@@ -11,6 +11,7 @@
 package rendezvous
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -84,10 +85,11 @@ type Finder struct {
 	state      State
 	inbox      inboxKey
 	inboxSince time.Time
-	moved      bool      // the network has changed since the last poll
-	rereadDue  bool      // see rereadInbox
-	hurryUntil time.Time // until then, the inbox is polled often
-	searching  bool      // some channel is active, so a call may come
+	holders    []netip.AddrPort // of the inbox; nil until its first lookup has ended
+	moved      bool             // the network has changed since the last poll
+	rereadDue  bool             // see rereadInbox
+	hurryUntil time.Time        // until then, the inbox is polled often
+	searching  bool             // some channel is active, so a call may come
 	channels   []*channel
 	punches    map[ordering.DeviceKey]*punch
 }
@@ -167,6 +169,7 @@ func (f *Finder) knows(d ordering.DeviceKey) bool {
 func (f *Finder) replaceInbox() {
 	rand.Read(f.inbox[:])
 	f.inboxSince = time.Now()
+	f.holders = nil
 	for d, p := range f.punches {
 		if !f.knows(d) {
 			p.stop()
@@ -220,6 +223,31 @@ func (f *Finder) setState(state State) {
 	}
 }
 
+// Announcements says how well the DHT stores this node's announcements.
+type Announcements struct {
+	Needed int // active channels in which this node announces itself
+	Stored int // those whose announcement enough of the closest DHT nodes have accepted
+	Fewest int // the lowest number of such nodes among the stored announcements
+}
+
+// Announcements returns the state of the announcements that are needed now.
+func (f *Finder) Announcements() (a Announcements) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, c := range f.channels {
+		if !c.active || !c.announces() {
+			continue
+		}
+		a.Needed++
+		if c.outdated || c.stored < mainline.EnoughHolders || time.Since(c.storedAt) > itemLifetime {
+			continue
+		}
+		a.Stored++
+		a.Fewest = min(cmp.Or(a.Fewest, c.stored), c.stored)
+	}
+	return a
+}
+
 // Sightings returns the devices that are online, but out of reach.
 func (f *Finder) Sightings() map[ordering.DeviceKey]Sighting {
 	f.mu.Lock()
@@ -263,13 +291,9 @@ func (f *Finder) ownRecord(k kind) record {
 		// The user may have forwarded the listening port by hand.
 		direct = append(direct, netip.AddrPortFrom(mapping.Public.Addr(), direct[0].Port()))
 	}
-	return record{kind: k, device: deviceOf(f.cfg.Key), inbox: f.currentInbox(), public: mapping.Public, direct: direct}
-}
-
-func (f *Finder) currentInbox() inboxKey {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.inbox
+	return record{kind: k, device: deviceOf(f.cfg.Key), inbox: f.inbox, public: mapping.Public, direct: direct, holders: f.holders}
 }
 
 // sleep waits for the given time, for a signal, or until ctx is done.

@@ -53,6 +53,7 @@ func (f *Finder) watchInbox(ctx context.Context) {
 			sleep(ctx, f.recordOutage(&r), f.poll)
 			continue
 		}
+		f.recordHolders(&r)
 		f.recordMapping(&r)
 		for _, sealed := range slices.Backward(unpack(item.Value)) {
 			f.handleSealed(ctx, &r, sealed)
@@ -101,6 +102,15 @@ func (f *Finder) recordOutage(r *inboxReader) time.Duration {
 		f.setState(Blocked)
 	}
 	return min(max(time.Since(r.failingSince)/4, minOutageDelay), maxOutageDelay)
+}
+
+// recordHolders notes where the inbox is polled, for this node's next records.
+func (f *Finder) recordHolders(r *inboxReader) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if r.key == f.inbox {
+		f.holders = r.slot.Polled()
+	}
 }
 
 // recordMapping handles a successful poll. If the public address has changed, devices that were out of reach are

@@ -39,7 +39,7 @@ func writeNote(ctx context.Context, c *channel, item mainline.Item) error {
 		}
 	}
 	isOurs := func(sealed []byte) bool { return slices.Equal(sealed, c.ours) }
-	return c.slot.Write(ctx, pack(slices.Insert(slices.DeleteFunc(notes, isOurs), 0, c.ours)))
+	return c.write(ctx, slices.DeleteFunc(notes, isOurs))
 }
 
 // handleNotes delivers the new notes of an Addressee channel, and returns the sealed notes that are handled.

@@ -288,6 +288,7 @@ func (p *punch) write(ctx context.Context, k kind) error {
 // readInbox returns the content of the device's inbox. A lookup waits for silent nodes, and misses the calls that
 // others write meanwhile. An unanswered call suggests that there are other writers, so the inbox is then read again.
 func (p *punch) readInbox(ctx context.Context) (mainline.Item, error) {
+	p.inbox.Expect(p.peer.holders)
 	item, err := p.inbox.Read(ctx)
 	if err != nil || p.unanswered == 0 {
 		return item, err

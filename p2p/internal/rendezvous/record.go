@@ -16,6 +16,7 @@ import (
 
 const (
 	maxDirect  = 4  // direct addresses in a record
+	maxHolders = 2  // holders in a record
 	nonceSize  = 24 // bytes, of secretbox
 	lengthSize = 2  // bytes before each record in an item
 )
@@ -38,6 +39,8 @@ type record struct {
 	public netip.AddrPort   // the address that DHT nodes see; its port is 0 if the router randomises ports
 	opened netip.AddrPort   // in an inbox, the recipient's address for which the author has opened its router
 	direct []netip.AddrPort // addresses without a NAT to open: forwarded ports, IPv6 and the local network
+	// holders are DHT nodes that the author polls for its inbox. They spare a writer most of its lookup.
+	holders []netip.AddrPort
 }
 
 func (r record) randomPorts() bool { return r.public.IsValid() && r.public.Port() == 0 }
@@ -61,6 +64,11 @@ func (r record) sign(key ed25519.PrivateKey, slot [32]byte) []byte {
 	for _, addr := range direct {
 		addAddr(&e, addr)
 	}
+	holders := r.holders[:min(len(r.holders), maxHolders)]
+	e.U8(uint8(len(holders)))
+	for _, addr := range holders {
+		addAddr(&e, addr)
+	}
 	return append(ed25519.Sign(key, signedBytes(slot, e.B)), e.B...)
 }
 
@@ -79,6 +87,11 @@ func verifyRecord(signed []byte, slot [32]byte) (r record, ok bool) {
 	d.Check(count <= maxDirect)
 	for range min(count, maxDirect) {
 		r.direct = append(r.direct, readAddr(&d))
+	}
+	if len(d.B) > 0 { // versions up to 0.4.0 name no holders
+		for range d.U8() {
+			r.holders = append(r.holders, readAddr(&d))
+		}
 	}
 	if d.Err != nil || !ed25519.Verify(r.device[:], signedBytes(slot, body), signature) {
 		return record{}, false

@@ -12,7 +12,10 @@ const (
 	// covers these at all times; the others take turns with what is left.
 	favourites = 32
 
-	maxBusy = 3 // channels that are served concurrently
+	maxBusy = 6 // channels that are served concurrently
+
+	// awaitedFor is how long a person is assumed to wait for the channel of an invite, from its start or restart.
+	awaitedFor = time.Hour
 
 	// memberGrace is how long a member must be missing before the DHT is used. A redial is often faster.
 	memberGrace = time.Second
@@ -36,12 +39,13 @@ func (f *Finder) activeChannels() (active []*channel) {
 	channels := f.channels
 	f.mu.Unlock()
 	for _, c := range channels {
-		if f.isActive(c) {
+		isActive := f.isActive(c)
+		if isActive {
 			active = append(active, c)
-			continue
 		}
 		f.mu.Lock()
-		c.outdated = true
+		c.active = isActive
+		c.outdated = c.outdated || !isActive
 		f.mu.Unlock()
 	}
 	return active
@@ -93,7 +97,7 @@ func (f *Finder) startDue(ctx context.Context, active []*channel) time.Duration 
 		case c.busy:
 		case remaining > 0:
 			wait = min(wait, remaining)
-		case busy < maxBusy && f.budget.hasLeft(reserve):
+		case busy < maxBusy && (rank < favourites && c.isAwaited() || f.budget.hasLeft(reserve)):
 			busy++
 			c.busy = true
 			c.favourite = rank < favourites
@@ -103,10 +107,17 @@ func (f *Finder) startDue(ctx context.Context, active []*channel) time.Duration 
 	return wait
 }
 
+// isAwaited reports whether a person is probably waiting for the channel, so that the budget must not hold it back. The caller must
+// hold Finder.mu, and the channel must not be busy.
+func (c *channel) isAwaited() bool {
+	return (c.Role == Host || c.isGuest()) && time.Since(c.started) < awaitedFor
+}
+
 // restart schedules a channel as if it were new. The caller must hold Finder.mu, and the channel must not be busy.
 func (c *channel) restart() {
 	c.outdated = false
-	c.progress = progress{}
+	c.progress = progress{started: time.Now()}
+	c.lastWrite = lastWrite{}
 	c.due = time.Now()
 	switch c.Role {
 	case Member:
@@ -126,6 +137,7 @@ func (f *Finder) serve(ctx context.Context, c *channel) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	c.busy = false
+	c.lastWrite = c.written
 	c.due = time.Now().Add(delay)
 	c.served = time.Now()
 	f.schedule.Wake()

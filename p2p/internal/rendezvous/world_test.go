@@ -39,6 +39,8 @@ type world struct {
 	*testing.T
 	dht *dhttest.DHT
 	rtt time.Duration
+	// isPublic gives the DHT's nodes delays of their own, and turns the log off.
+	isPublic bool
 
 	mu    sync.Mutex // also guards the computers
 	homes []*computer
@@ -92,6 +94,9 @@ func (w *world) startWithClock(n byte, r router, ahead time.Duration, channels .
 	}
 	dht := mainline.New(mainline.Config{Send: c.Send, Seeds: []string{dhttest.Seed}})
 	log := slog.New(slog.NewTextHandler(w.Output(), &slog.HandlerOptions{Level: slog.LevelDebug})).With("device", n)
+	if w.isPublic {
+		log = slog.New(slog.DiscardHandler)
+	}
 	c.Finder = New(Config{Key: key(n), DHT: dht, Network: c, Changed: func() {}, Log: log})
 	c.now = func() time.Time { return time.Now().Add(ahead) }
 	c.SetChannels(channels)
@@ -161,7 +166,11 @@ func (c *computer) Send(packet []byte, to netip.AddrPort) error {
 	}
 	from := c.leave(to)
 	if reply := c.w.dht.Answer(packet, from, to); reply != nil {
-		time.AfterFunc(c.w.rtt, func() { c.cfg.DHT.Receive(bencode.Encode(nil, reply), to) })
+		rtt := c.w.rtt
+		if c.w.isPublic {
+			rtt = dhttest.RoundTrip(to)
+		}
+		time.AfterFunc(rtt, func() { c.cfg.DHT.Receive(bencode.Encode(nil, reply), to) })
 	} else if other := c.w.arrive(from, to); other != nil {
 		time.AfterFunc(c.w.rtt/2, func() { other.Receive(packet, from) })
 	}
@@ -218,3 +227,5 @@ func (c *computer) mustMeet(n byte, within time.Duration) {
 }
 
 func (c *computer) traffic() int64 { return c.budget.traffic() }
+
+func (c *computer) currentInbox() inboxKey { return c.ownRecord(announcement).inbox }
