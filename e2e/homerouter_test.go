@@ -29,7 +29,7 @@ var (
 	carelessHome = homeKind{name: "careless", nat: homeRouter, careless: true}
 	doubleHome   = homeKind{name: "double", nat: homeRouter, double: true}
 	randomHome   = homeKind{name: "random", nat: strictRouter}
-	ipv6Home     = homeKind{name: "ipv6", nat: strictRouter, ipv6: true} // only its IPv6 can be punched
+	ipv6Home     = homeKind{name: "ipv6", nat: strictRouter, ipv6: true}
 	webHome      = homeKind{name: "web", nat: homeRouter, outgoing: "tcp dport { 80, 443 }"}
 
 	homeKinds = []homeKind{upnpHome, plainHome, carelessHome, doubleHome, randomHome, ipv6Home, webHome}
@@ -41,9 +41,9 @@ func (k homeKind) connectsTo(other homeKind) bool {
 		return false
 	}
 	oneIsReachable := k.upnp || other.upnp
-	bothKeepPorts := k.nat == homeRouter && other.nat == homeRouter
+	oneKeepsPorts := k.nat == homeRouter || other.nat == homeRouter
 	bothHaveIPv6 := k.ipv6 && other.ipv6
-	return oneIsReachable || bothKeepPorts || bothHaveIPv6
+	return oneIsReachable || oneKeepsPorts || bothHaveIPv6
 }
 
 // routerRules takes the verdict on unsolicited packets, the condition for outgoing packets, and the NAT.

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"tertulia/chat"
 )
 
 func TestHomesThatMeetAtARelayConnectDirectly(t *testing.T) {
@@ -36,15 +38,26 @@ func TestHomesThatMeetAtARelayConnectDirectly(t *testing.T) {
 	}
 }
 
-func TestHomesThatCannotBePunchedTalkThroughAReachableMember(t *testing.T) {
+func TestTwoHotspotsTalkThroughAMemberThatBothCanReach(t *testing.T) {
 	t.Parallel()
-	_, ben := friendsAtHome(t, upnpHome, randomHome)
-	cleo := ben.world.home("cleo", randomHome)
-	cleo.upWithDHT("--join", ben.invite())
-	cleo.joined()
-	ben.talksWith(cleo, "through Ana")
-	photo := randomFile(t, 300<<10)
-	cleo.saves(cleo.name, "lobby", ben.shares(ben.name, "lobby", photo, "a photo"), photo)
+	for _, between := range []homeKind{upnpHome, plainHome} {
+		t.Run(between.name, func(t *testing.T) {
+			t.Parallel()
+			_, ben := friendsAtHome(t, between, randomHome)
+			cleo := ben.world.home("cleo", randomHome)
+			cleo.upWithDHT("--join", ben.invite())
+			cleo.joined()
+			ben.talksWith(cleo, "through Ana")
+			photo := randomFile(t, 300<<10)
+			cleo.saves(cleo.name, "lobby", ben.shares(ben.name, "lobby", photo, "a photo"), photo)
+
+			ben.command("rooms", "direct", cleo.name, "--username", ben.name)
+			cleo.untilRoom(ben.name, "the request is here", func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitRequest })
+			cleo.command("rooms", "accept", ben.name)
+			cleo.types(cleo.name, ben.name, "only for you")
+			ben.has(cleo.name, "only for you")
+		})
+	}
 }
 
 func TestAHomeWithOnlyWebPortsJoinsThroughAMailbox(t *testing.T) {

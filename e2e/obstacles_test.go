@@ -13,6 +13,7 @@ var (
 	saysRandomPorts  = regexp.MustCompile(`randomises ports`)
 	saysNextStep     = regexp.MustCompile(`mailbox|relay`)
 	saysLocalOnly    = regexp.MustCompile(`only on this network|only local addresses`)
+	saysAllStored    = regexp.MustCompile(`1 of 1 stored, each at \d`)
 	saysInternetFlag = regexp.MustCompile(`--internet\b`)
 )
 
@@ -77,7 +78,7 @@ func TestHomeNodeReportsWhyHolePunchingFails(t *testing.T) {
 		t.Run(kind.name, func(t *testing.T) {
 			t.Parallel()
 			w := newInternet(t).withDHT(smallDHT)
-			ana, ben := w.home("ana", plainHome), w.home("ben", kind)
+			ana, ben := w.home("ana", randomHome), w.home("ben", kind)
 			ben.upWithDHT("--join", ana.upWithDHT("--bootstrap").Invite)
 			ben.explains(func(text string) bool { return namesObstacle(text, kind) }, "rooms", "status", "doctor")
 		})

@@ -47,6 +47,8 @@ func TestHomesWithDifficultRoutersMeetByALinkAndAgainAtNewAddresses(t *testing.T
 		{carelessHome, carelessHome},
 		{doubleHome, carelessHome},
 		{ipv6Home, ipv6Home},
+		{plainHome, randomHome},
+		{randomHome, doubleHome},
 		{randomHome, upnpHome},
 	} {
 		t.Run(pairName(c.inviter, c.guest), func(t *testing.T) {
@@ -193,6 +195,19 @@ func TestAGuestAndAMemberWhoWasAwayFindAMovedMailboxThatTheyNeverMet(t *testing.
 	ben.upWithDHT()
 	ben.untilRoom("lobby", "it has found the mailbox", func(r chat.Room) bool { return len(r.Mailboxes) == 1 })
 	ben.has("lobby", "we have a mailbox")
+	cleo.joined()
+}
+
+func TestAMemberWhoJoinedByALinkAdmitsItsNextHolder(t *testing.T) {
+	t.Parallel()
+	w := newInternet(t).withDHT(smallDHT)
+	ana, ben, cleo := w.home("ana", plainHome), w.home("ben", plainHome), w.home("cleo", randomHome)
+	link := ana.upWithDHT("--bootstrap").Invite
+	ben.upWithDHT("--join", link)
+	ben.joined()
+	ana.talksWith(ben, "hello")
+	ana.stop()
+	cleo.upWithDHT("--join", link)
 	cleo.joined()
 }
 

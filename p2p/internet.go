@@ -92,7 +92,7 @@ type internet struct {
 // newInternet prepares the search. The host must be made with the option of its sockets.
 func newInternet(b *base) *internet {
 	in := &internet{allowed: wake.New(), stop: func() {}}
-	in.paths = internetPaths{packetSender: &in.sockets, base: b}
+	in.paths = internetPaths{packetSender: &in.sockets, sockets: &in.sockets, base: b}
 	simulated, isSimulated := b.cfg.Sockets.(simulatedUDP)
 	if isSimulated {
 		in.paths.packetSender = simulated

@@ -14,6 +14,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/p2p/internal/mainline"
 	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/udpmux"
 )
 
 // punchedAddrTTL is how long a punched address is dialled. Routers close an unused path after about this time.
@@ -25,7 +26,8 @@ const greetPunchedAfter = 3 * time.Second
 // internetPaths gives a rendezvous.Finder access to the host. It implements rendezvous.Network.
 type internetPaths struct {
 	packetSender
-	base *base
+	sockets *udpmux.Mux
+	base    *base
 	// These are set before the finder runs.
 	peers *peers
 	conns *connManager
@@ -40,6 +42,11 @@ func (p *internetPaths) Wants(d ordering.DeviceKey) bool {
 }
 
 func (p *internetPaths) Connected(d ordering.DeviceKey) bool { return hasConn(p.base.host, idOf(d)) }
+
+// OpenPorts fails in a simulated network, which has no QUIC socket.
+func (p *internetPaths) OpenPorts(ctx context.Context, packet []byte, to netip.AddrPort, ttls []int) error {
+	return p.sockets.OpenPorts(ctx, packet, to, ttls)
+}
 
 // DirectAddrs returns the local addresses of the QUIC sockets, IPv4 first, and then the ports that the router forwards.
 func (p *internetPaths) DirectAddrs() []netip.AddrPort {

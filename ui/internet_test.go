@@ -61,3 +61,11 @@ func TestPendingJoinLabelsButtonAsAnotherInvite(t *testing.T) {
 	s := newStage(t, n)
 	s.Until("the button's label", func() bool { return s.win.room.Closed.Invite.Text == phrase.AnotherInvite })
 }
+
+func TestTheFactsAboutTheSearchAreOneClickAway(t *testing.T) {
+	_, s := undecided(t)
+	s.win.dialogs.invites.ShowLink(*s.room("a"))
+	s.Until("the question", func() bool { return s.Reads(phrase.InternetAbout) })
+	s.Press(phrase.Details)
+	s.Until("the details", func() bool { return s.Reads(phrase.InternetDetails) })
+}

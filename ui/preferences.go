@@ -236,7 +236,8 @@ func (p *preferences) internetSetting() fyne.CanvasObject {
 	}
 	row := kit.NewRow(words(), func() { choose(current()) })
 	p.dialogs.WatchMembers(p.sheet, func() { row.Set(words()) })
-	return row
+	details := p.dialogs.Actions().InternetDetails()
+	return kit.WithButton(row, kit.NewButton(details.Label, nil, func() { p.dialogs.Do(details) }))
 }
 
 // openLab shows the lab in the browser, and reports a failure in notice.

@@ -2,20 +2,21 @@ package phrase
 
 // The question and the setting for the search in other networks.
 const (
-	Internet      = "Find people over the internet"
-	InternetAbout = "Tertulia can find people in other networks through the public BitTorrent network. Strangers’ computers there then see this computer’s address, but no names or messages."
-	InternetYes   = "Turn on"
-	InternetNo    = "Leave off"
+	Internet        = "Find people over the internet"
+	InternetAbout   = "With this on, you can talk to people who are not on your network. The computers that help to find them see your internet address, but never names or messages."
+	InternetDetails = "Tertulia leaves encrypted notes with this computer’s address in the Mainline DHT, a public directory that BitTorrent programs also use. Millions of other people’s computers run it. Only your members and the people whom you invite can read the notes. No files are shared there, and messages go directly between the members."
+	InternetYes     = "Turn on"
+	InternetNo      = "Leave off"
 )
 
 // From where an invite or a link code works.
 const (
-	WorksAnywhere   = "It works from anywhere."
-	WorksBySearch   = "It works from most other networks too, if the other side also turns on “Find people over the internet”."
-	WorksChecking   = "It should work from other networks too, if the other side also turns on “Find people over the internet”. That is still being checked."
-	WorksHere       = "It works only on this network."
-	WorksHereLikely = "It probably works only on this network."
-	WorksOnComputer = "It works only on this computer, which is on no network."
+	WorksAnywhere     = "It works from anywhere."
+	WorksBySearch     = "It works from most other networks too, if the other side also turns on “Find people over the internet”."
+	WorksChecking     = "It should work from other networks too, if the other side also turns on “Find people over the internet”. That is still being checked."
+	WorksHere         = "It works only on this network."
+	WorksNotOnHotspot = "While you are on this network, it does not work from a mobile hotspot."
+	WorksOnComputer   = "It works only on this computer, which is on no network."
 )
 
 // SeekingInviter is shown until the first attempt to join has ended.
@@ -38,10 +39,11 @@ const (
 	BarrierOnlyOff     = "If it is only off, joining continues when it is on again. The invite may also have been revoked, and other members then do not answer."
 	BarrierElsewhere   = "The other computer may be off, or on another network."
 	BarrierBlocked     = "This network blocks direct connections (UDP), or has no internet."
-	BarrierRandomHere  = "This network's router randomises ports, as mobile hotspots often do."
-	BarrierRandomThere = "The other side's router randomises ports, as mobile hotspots often do."
+	BarrierRandomHere  = "This network lets few connections through, like many mobile hotspots."
+	BarrierRandomThere = "The other side’s network lets few connections through, like many mobile hotspots."
 	BarrierNotFound    = "The other computer may be off, its network or settings may keep it from being found, or the invite is no longer valid."
 	BarrierRouters     = "The routers between the two computers are blocking the connection."
+	RandomPortsDetails = "Members on a mobile hotspot can reach you here only through a third member, because this network’s router gives each connection a random port."
 )
 
 // What helps.

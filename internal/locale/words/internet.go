@@ -18,6 +18,8 @@ const (
 
 	udpBlocked = "This network blocks UDP, or has no internet access."
 	randomHere = "This network's router randomises ports, as mobile hotspots often do."
+
+	notBetweenHotspots = "Another mobile hotspot can connect only through a third member."
 )
 
 // LinkReach says from where an invite or a link code works, and how to widen that. It returns "" if the scope is
@@ -32,7 +34,11 @@ func LinkReach(r chat.LinkReach) (message, hint string) {
 			return "It works on this network. Tertulia is still checking whether it works from other networks.",
 				"The other side needs --internet too. To see the result: tertulia status"
 		}
-		return "It works from most other networks too, if the other side also uses --internet.", ""
+		message = "It works from most other networks too, if the other side also uses --internet."
+		if r.Internet == chat.InternetRandomPorts {
+			message += " " + notBetweenHotspots
+		}
+		return message, ""
 	case chat.ScopeComputer:
 		return "It works only on this computer, because the node has no network address.", ""
 	case chat.ScopeNetwork:
@@ -60,7 +66,7 @@ func InternetState(s chat.InternetState) (message, hint string) {
 	case chat.InternetBlocked:
 		return search + "is getting no response. " + udpBlocked, detourHint
 	case chat.InternetRandomPorts:
-		return search + "is on, but few of them can be reached. " + randomHere, hotspotHint
+		return search + "is on. " + notBetweenHotspots + " " + randomHere, hotspotHint
 	}
 	return "", ""
 }

@@ -60,6 +60,13 @@ func (s Set) InternetSwitch(state chat.InternetState) Action {
 	return a
 }
 
+// InternetDetails shows how the search in other networks works, and who learns what.
+func (s Set) InternetDetails() Action {
+	d := &Dialog{Title: s.Lang.Tr(phrase.Internet), Text: s.Lang.Tr(phrase.InternetDetails)}
+	load := func(context.Context) (*Dialog, error) { return d, nil } // a Dialog without Submit would be drawn as a menu
+	return Action{ID: "details", Label: s.Lang.Tr(phrase.Details), Icon: IconShield, Load: load}
+}
+
 // internet opens a dialog with the InternetSwitch.
 func (s Set) internet() Action {
 	if capability.Of(s.Node).Internet == nil {
@@ -67,7 +74,7 @@ func (s Set) internet() Action {
 	}
 	load := func(ctx context.Context) (*Dialog, error) {
 		view, err := s.Node.View(ctx)
-		items := offered(s.InternetSwitch(view.Internet))
+		items := offered(s.InternetSwitch(view.Internet), s.InternetDetails())
 		return &Dialog{Title: s.Lang.Tr(phrase.Network), Items: items, Live: true}, err
 	}
 	return Action{ID: "internet", Label: s.Lang.Tr(phrase.Internet), Icon: IconPeople, Load: load}
@@ -90,6 +97,7 @@ func (s Set) InternetQuestion(next func(context.Context, Values) (Result, error)
 		Items: []Action{
 			{ID: "yes", Label: s.Lang.Tr(phrase.InternetYes), Icon: IconTick, Run: answer(true)},
 			{ID: "no", Label: s.Lang.Tr(phrase.InternetNo), Icon: IconBlock, Run: answer(false)},
+			s.InternetDetails(),
 		},
 	}
 }

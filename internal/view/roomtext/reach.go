@@ -33,7 +33,7 @@ func LinkReachText(lang locale.Language, r chat.LinkReach) string {
 	case chat.InternetBlocked:
 		return sentences(lang, phrase.WorksHere, phrase.BarrierBlocked, phrase.RemedyMoveHere)
 	case chat.InternetRandomPorts:
-		return sentences(lang, phrase.WorksHereLikely, phrase.BarrierRandomHere, phrase.RemedyWiFiHere)
+		return sentences(lang, phrase.WorksBySearch, phrase.WorksNotOnHotspot)
 	case chat.InternetUnasked: // the question follows
 	}
 	return lang.Tr(phrase.WorksHere)
@@ -47,8 +47,9 @@ func ElsewhereAdvice(lang locale.Language, state chat.InternetState) string {
 		return " " + lang.Tr(phrase.RemedyBoth)
 	case chat.InternetBlocked:
 		return " " + sentences(lang, phrase.BarrierBlocked, phrase.RemedyMoveHere)
+	case chat.InternetRandomPorts:
+		return " " + lang.Tr(phrase.RandomPortsDetails)
 	case chat.InternetUnasked, chat.InternetStarting, chat.InternetReady:
-	case chat.InternetRandomPorts: // the search still finds members who are online, and a warning names them
 	}
 	return ""
 }

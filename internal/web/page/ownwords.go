@@ -24,6 +24,8 @@ var doorWords = map[string]string{
 	"DeviceWhere":      phrase.DeviceWhere,
 	"Internet":         phrase.Internet,
 	"InternetAbout":    phrase.InternetAbout,
+	"InternetDetails":  phrase.InternetDetails,
+	"InternetMore":     phrase.Details,
 	"InternetNo":       phrase.InternetNo,
 	"InternetYes":      phrase.InternetYes,
 	"PageNoLinkCode":   phrase.PageNoLinkCode,

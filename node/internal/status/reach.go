@@ -48,11 +48,16 @@ func (rp *Reporter) LinkReach(ctx context.Context, peers ...invite.Peer) chat.Li
 	if rp.host.Net.OpenToInternet() {
 		reach.Scope = chat.ScopeAnywhere
 	}
-	searches := reach.Internet == chat.InternetReady || reach.Internet == chat.InternetStarting
+	searches := isAnswered(reach.Internet) || reach.Internet == chat.InternetStarting
 	if reach.Scope == chat.ScopeNetwork && searches {
 		reach.Scope = chat.ScopeSearch
 	}
 	return reach
+}
+
+// isAnswered reports whether the public DHT answers this node.
+func isAnswered(s chat.InternetState) bool {
+	return s == chat.InternetReady || s == chat.InternetRandomPorts
 }
 
 // scopeOf returns from where the peers can be dialled. A public address counts only if answers is true for its device.
@@ -103,9 +108,7 @@ func (s search) ownBarrier() chat.Barrier {
 		return chat.BarrierSearchOff
 	case chat.InternetBlocked:
 		return chat.BarrierBlocked
-	case chat.InternetRandomPorts:
-		return chat.BarrierRandomHere
-	case chat.InternetStarting, chat.InternetReady:
+	case chat.InternetStarting, chat.InternetReady, chat.InternetRandomPorts:
 	}
 	return ""
 }
@@ -132,7 +135,7 @@ func (s search) linkBarrier(issuerSearches bool, peers ...invite.Peer) chat.Barr
 	switch {
 	case issuerSearches && s.state.IsOff():
 		return chat.BarrierSearchOff
-	case issuerSearches && s.state == chat.InternetReady:
+	case issuerSearches && isAnswered(s.state):
 		return chat.BarrierNotFound
 	case scope == chat.ScopeAnywhere && s.state == chat.InternetBlocked:
 		return chat.BarrierBlocked

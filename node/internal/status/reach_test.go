@@ -50,7 +50,7 @@ func TestLinkBarrierExplainsWhyInviterIsUnreachable(t *testing.T) {
 		{chat.InternetOff, true, homeAddr, chat.BarrierSearchOff},
 		{chat.InternetReady, false, homeAddr, chat.BarrierInviterOff},
 		{chat.InternetBlocked, false, homeAddr, chat.BarrierBlocked},
-		{chat.InternetRandomPorts, true, homeAddr, chat.BarrierRandomHere},
+		{chat.InternetRandomPorts, true, homeAddr, chat.BarrierNotFound},
 		{chat.InternetReady, true, homeAddr, chat.BarrierNotFound},
 		{chat.InternetBlocked, true, publicAddr, chat.BarrierBlocked},
 		{chat.InternetOff, false, publicAddr, ""},

@@ -5,7 +5,8 @@
 //     announcement there (channel.go). An announcement has the node's addresses and the key of its inbox.
 //  2. A node that finds an announcement writes a call into that inbox. Each node polls only its own inbox, so the cost
 //     of waiting does not depend on how many devices are missing (inbox.go).
-//  3. Both send probes to each other, and dial the address from which a probe arrives (punch.go).
+//  3. Both send probes to each other, and dial the address from which a probe arrives (punch.go). If one router randomises
+//     ports, that needs a sweep (sweep.go).
 //
 // A node replaces its inbox whenever somebody loses the right to find it, and must then write new announcements.
 package rendezvous
@@ -32,6 +33,9 @@ type Network interface {
 	// Send and SendWithTTL transmit a packet from the QUIC socket.
 	Send(packet []byte, to netip.AddrPort) error
 	SendWithTTL(packet []byte, to netip.AddrPort, ttl int) error
+	// OpenPorts sends a packet to an address from one new socket for each TTL, and waits for a packet from that address.
+	// After a nil result, Send and Dial reach the address through the socket that has received it.
+	OpenPorts(ctx context.Context, packet []byte, to netip.AddrPort, ttls []int) error
 	// DirectAddrs returns the addresses of the QUIC sockets on this computer and at forwarded ports.
 	DirectAddrs() []netip.AddrPort
 	// Wants reports whether the node tries to stay connected to a member.
@@ -75,6 +79,7 @@ type Finder struct {
 	now        func() time.Time // the wall clock, which selects the periods of channels
 	budget     *budget
 	punchBytes atomic.Int64 // traffic of probes and failed dials
+	sweeps     sweepLimits
 	tasks      sync.WaitGroup
 
 	schedule wake.Signal // wakes serveChannels
@@ -99,6 +104,7 @@ func New(cfg Config) *Finder {
 	f := &Finder{
 		cfg:      cfg,
 		now:      time.Now,
+		sweeps:   newSweepLimits(),
 		schedule: wake.New(),
 		poll:     wake.New(),
 		notes:    make(chan []byte, queuedNotes),

@@ -32,7 +32,7 @@ const (
 	restInterval  = 5 * time.Second  // between rounds, how often to notice a connection that came another way
 
 	// Bounds of the delay between two rounds. A router forgets an unsolicited packet after about 30 s.
-	minRoundDelay = probeDuration + 35*time.Second
+	minRoundDelay = sweepDelay + sweepDuration + 30*time.Second
 	maxRoundDelay = 4 * time.Minute
 
 	// provingTime is how long a new connection must last. Devices that did not know each other have no other way to meet
@@ -69,6 +69,7 @@ type punch struct {
 	dials      int            // in this round
 	nextCall   time.Time
 	roundEnds  time.Time // zero between rounds
+	stopSweep  context.CancelFunc
 }
 
 // deliver passes a record to the punch for its author, and starts that punch if necessary. The caller must hold f.mu.
@@ -79,10 +80,11 @@ func (f *Finder) deliver(ctx context.Context, r record) {
 			return
 		}
 		p = &punch{
-			f:       f,
-			records: make(chan record, queueRecords),
-			probed:  make(chan netip.AddrPort, 1),
-			callNow: wake.New(),
+			f:         f,
+			records:   make(chan record, queueRecords),
+			probed:    make(chan netip.AddrPort, 1),
+			callNow:   wake.New(),
+			stopSweep: func() {},
 		}
 		ctx, p.stop = context.WithCancel(ctx)
 		f.punches[r.device] = p
@@ -147,6 +149,7 @@ func (p *punch) connect(ctx context.Context) bool {
 
 // breaksEarly reports whether the new connection ends within provingTime.
 func (p *punch) breaksEarly(ctx context.Context) bool {
+	p.stopSweep()
 	p.roundEnds = time.Time{}
 	p.setOutOfReach(false)
 	for began := time.Now(); ctx.Err() == nil && time.Since(began) < provingTime; {
@@ -195,6 +198,7 @@ func (p *punch) await(ctx context.Context) {
 
 // restart discards the outcome of earlier rounds, because one of the two nodes has moved or restarted.
 func (p *punch) restart() {
+	p.stopSweep()
 	p.setOutOfReach(false)
 	p.unanswered = 0
 	p.rounds = 0
@@ -227,7 +231,7 @@ func (p *punch) handle(ctx context.Context, r record) {
 		p.f.hurry(probeDuration) // a whole group may be arriving, and the inbox holds only a few calls
 		p.send(ctx, answer)
 	}
-	p.roundEnds = time.Now().Add(probeDuration)
+	p.roundEnds = time.Now().Add(max(probeDuration, p.startSweep(ctx)))
 	p.nextCall = time.Now().Add(jitter(backoff.Delay(minRoundDelay, maxRoundDelay, p.rounds)))
 }
 
@@ -304,24 +308,21 @@ func (p *punch) readInbox(ctx context.Context) (mainline.Item, error) {
 // are expected, for example without a route for IPv6.
 func (p *punch) sendProbes() {
 	f := p.f
+	packet := f.probeFor(p.peer)
 	f.mu.Lock()
-	packet := newProbe(deviceOf(f.cfg.Key), f.inbox, p.peer.inbox)
 	p.expected = newProbe(p.peer.device, p.peer.inbox, f.inbox)
 	p.latest = p.peer
 	f.mu.Unlock()
 
-	ownIP := f.cfg.DHT.Mapping().Public.Addr()
-	sameSite := ownIP == p.peer.public.Addr() || ownIP.IsPrivate()
 	targets := slices.Clone(p.peer.direct)
 	if !slices.Contains(targets, p.peer.public) {
 		targets = append(targets, p.peer.public)
 	}
 	for _, to := range targets {
-		routable := mainline.IsPublic(to.Addr()) || sameSite && to.Addr().IsGlobalUnicast()
-		if !routable || to.Port() == 0 {
+		if !p.mayProbe(to.Addr()) || to.Port() == 0 {
 			continue
 		}
-		f.punchBytes.Add(int64(len(packet) + mainline.PacketOverhead))
+		f.punchBytes.Add(probeBytes)
 		if p.peerIsOpen || slices.Contains(p.peer.direct, to) {
 			_ = f.cfg.Network.Send(packet[:], to)
 		} else {
@@ -330,8 +331,23 @@ func (p *punch) sendProbes() {
 	}
 }
 
+// probeFor returns the probe that the author of a record expects from this node.
+func (f *Finder) probeFor(peer record) probe {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return newProbe(deviceOf(f.cfg.Key), f.inbox, peer.inbox)
+}
+
+// mayProbe reports whether an address of the device is public, or may be in this node's own network.
+func (p *punch) mayProbe(ip netip.Addr) bool {
+	ownIP := p.f.cfg.DHT.Mapping().Public.Addr()
+	sameSite := ownIP == p.peer.public.Addr() || ownIP.IsPrivate()
+	return mainline.IsPublic(ip) || sameSite && ip.IsGlobalUnicast()
+}
+
 // dial connects to an address from which a probe has arrived, which shows that the path is open.
 func (p *punch) dial(ctx context.Context, at netip.AddrPort) {
+	p.stopSweep()
 	if p.dials == dialsPerRound {
 		return
 	}

@@ -41,6 +41,7 @@ type record struct {
 	direct []netip.AddrPort // addresses without a NAT to open: forwarded ports, IPv6 and the local network
 	// holders are DHT nodes that the author polls for its inbox. They spare a writer most of its lookup.
 	holders []netip.AddrPort
+	sweeps  bool // the author takes part in a sweep; it is implied by the presence of the list of holders
 }
 
 func (r record) randomPorts() bool { return r.public.IsValid() && r.public.Port() == 0 }
@@ -88,7 +89,8 @@ func verifyRecord(signed []byte, slot [32]byte) (r record, ok bool) {
 	for range min(count, maxDirect) {
 		r.direct = append(r.direct, readAddr(&d))
 	}
-	if len(d.B) > 0 { // versions up to 0.4.0 name no holders
+	r.sweeps = len(d.B) > 0 // the records of versions up to 0.4.0 end here
+	if r.sweeps {
 		for range d.U8() {
 			r.holders = append(r.holders, readAddr(&d))
 		}

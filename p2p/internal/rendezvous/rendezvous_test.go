@@ -2,6 +2,7 @@ package rendezvous
 
 import (
 	"bytes"
+	"crypto/ed25519"
 	"fmt"
 	"net/netip"
 	"reflect"
@@ -206,7 +207,7 @@ func TestMembersMeetThoughTheirClocksAreInDifferentPeriods(t *testing.T) {
 
 func TestBothSidesLearnThatARouterRandomisesPorts(t *testing.T) {
 	play(t, func(w *world) {
-		host, guest := w.start(1, plain, hosting), w.start(2, random, invited)
+		host, guest := w.start(1, plain, hosting), w.start(2, strict, invited)
 		for _, wait := range []time.Duration{2 * time.Minute, time.Hour} {
 			time.Sleep(wait)
 			if got := host.Sightings()[deviceOf(key(2))]; got != (Sighting{Guest: true, Room: hosting.Room, RandomPorts: true}) {
@@ -226,7 +227,7 @@ func TestBothSidesLearnThatARouterRandomisesPorts(t *testing.T) {
 
 func TestNetworkChangeClearsListOfPeersSeenOnline(t *testing.T) {
 	play(t, func(w *world) {
-		a, b := w.start(1, plain, member(2)), w.start(2, random, member(1))
+		a, b := w.start(1, plain, member(2)), w.start(2, strict, member(1))
 		time.Sleep(2 * time.Minute)
 		before := len(b.Sightings())
 		a.quit()
@@ -258,7 +259,7 @@ func TestStalePunchRequestDoesNotMarkDeviceOnline(t *testing.T) {
 }
 
 func TestMembersMeetOnceTheNetworkAllowsIt(t *testing.T) {
-	for bad, state := range map[router]State{random: RandomPorts, noUDP: Blocked} {
+	for bad, state := range map[router]State{strict: RandomPorts, noUDP: Blocked} {
 		play(t, func(w *world) {
 			w.start(1, plain, member(2))
 			b := w.start(2, bad, member(1))
@@ -340,6 +341,7 @@ func TestLookingFor200DevicesStaysWithinTheDailyBudget(t *testing.T) {
 func TestOnlyTheIntendedReaderOpensARecord(t *testing.T) {
 	addr := netip.MustParseAddrPort("192.0.2.1:4001")
 	r := record{kind: announcement, device: deviceOf(key(1)), public: addr, direct: []netip.AddrPort{addr}}
+	r.holders, r.sweeps = []netip.AddrPort{addr}, true
 	shared, _ := member(2).key(key(1))
 	today, tomorrow := shared.forPeriod(time.Unix(0, 0)), shared.forPeriod(time.Unix(0, 0).Add(keyLifetime))
 	sealed := sealForChannel(r, key(1), today)
@@ -367,8 +369,18 @@ func TestOnlyTheIntendedReaderOpensARecord(t *testing.T) {
 	}
 }
 
+func TestRecordOfAReleaseIsAcceptedWithoutHoldersOrASweep(t *testing.T) {
+	r := record{kind: call, device: deviceOf(key(1))}
+	signed := r.sign(key(1), [32]byte{})
+	body := signed[ed25519.SignatureSize : len(signed)-1] // without the count of holders
+	released := append(ed25519.Sign(key(1), signedBytes([32]byte{}, body)), body...)
+	if got, ok := verifyRecord(released, [32]byte{}); !ok || !reflect.DeepEqual(got, r) {
+		t.Errorf("opened %+v", got)
+	}
+}
+
 func FuzzRecord(f *testing.F) {
-	valid := record{kind: call, device: deviceOf(key(1)), direct: make([]netip.AddrPort, 2)}
+	valid := record{kind: call, device: deviceOf(key(1)), direct: make([]netip.AddrPort, 2), sweeps: true}
 	f.Add(pack([][]byte{valid.sign(key(1), [32]byte{})}))
 	f.Fuzz(func(t *testing.T, value []byte) {
 		for _, signed := range unpack(value) {

@@ -5,7 +5,9 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"log/slog"
+	"math/rand/v2"
 	"net/netip"
+	"slices"
 	"sync"
 	"testing"
 	"testing/cryptotest"
@@ -25,6 +27,7 @@ const (
 	plain      router = iota // lets in only replies
 	careless                 // like plain, but an unsolicited packet changes the port for its sender
 	random                   // uses another port for each destination
+	strict                   // like random, but with too few ports for each computer to open more
 	forwarding               // lets everything in
 	noUDP
 )
@@ -70,8 +73,16 @@ type computer struct {
 	ip     netip.Addr
 	flows  map[netip.AddrPort]flow
 	strays map[netip.AddrPort]time.Time
+	opened map[netip.AddrPort]*opening // by the address towards which the ports are open
+	sent   int                         // packets, except those to the DHT
 	peers  map[ordering.DeviceKey]bool
 	heard  map[netip.Addr]bool // the sources of all packets that reached the router
+}
+
+// opening is the state of a call of OpenPorts.
+type opening struct {
+	ports []uint16
+	hit   chan struct{}
 }
 
 type flow struct {
@@ -89,6 +100,7 @@ func (w *world) startWithClock(n byte, r router, ahead time.Duration, channels .
 		router: r,
 		flows:  map[netip.AddrPort]flow{},
 		strays: map[netip.AddrPort]time.Time{},
+		opened: map[netip.AddrPort]*opening{},
 		peers:  map[ordering.DeviceKey]bool{},
 		heard:  map[netip.Addr]bool{},
 	}
@@ -133,7 +145,7 @@ func (c *computer) leave(to netip.AddrPort) netip.AddrPort {
 	if time.Since(f.used) > flowLifetime {
 		f.port = listenPort
 		spoiled := c.router == careless && time.Since(c.strays[to]) < flowLifetime
-		if spoiled || c.router == random {
+		if spoiled || c.router == random || c.router == strict {
 			f.port = uint16(10_000 + len(c.flows) + int(to.Addr().As4()[3])*100)
 		}
 	}
@@ -153,6 +165,11 @@ func (w *world) arrive(from, to netip.AddrPort) *computer {
 		if c.router == forwarding || f.port == to.Port() && time.Since(f.used) < flowLifetime {
 			return c
 		}
+		if o := c.opened[from]; o != nil && slices.Contains(o.ports, to.Port()) {
+			c.flows[from] = flow{port: to.Port(), used: time.Now()}
+			delete(c.opened, from)
+			close(o.hit)
+		}
 		c.strays[from] = time.Now()
 	}
 	return nil
@@ -163,6 +180,9 @@ func (c *computer) Send(packet []byte, to netip.AddrPort) error {
 	defer c.w.mu.Unlock()
 	if c.router == noUDP {
 		return nil
+	}
+	if to.Port() != dhttest.Port {
+		c.sent++
 	}
 	from := c.leave(to)
 	if reply := c.w.dht.Answer(packet, from, to); reply != nil {
@@ -182,6 +202,24 @@ func (c *computer) SendWithTTL(_ []byte, to netip.AddrPort, _ int) error {
 	defer c.w.mu.Unlock()
 	c.leave(to)
 	return nil
+}
+
+func (c *computer) OpenPorts(ctx context.Context, _ []byte, to netip.AddrPort, ttls []int) error {
+	o := &opening{hit: make(chan struct{})}
+	for range ttls {
+		o.ports = append(o.ports, uint16(lowestRandomPort+rand.N(60_000)))
+	}
+	c.w.mu.Lock()
+	if c.router == random {
+		c.opened[to] = o
+	}
+	c.w.mu.Unlock()
+	select {
+	case <-o.hit:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }
 
 func (c *computer) Dial(_ context.Context, d ordering.DeviceKey, at netip.AddrPort) error {

@@ -1,11 +1,13 @@
 package udpmux
 
 import (
+	"cmp"
 	"errors"
 	"net"
 	"net/netip"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"golang.org/x/net/ipv4"
 )
@@ -19,6 +21,11 @@ type socket struct {
 
 	// ttl is locked for writing while the socket has a lowered TTL. Only Linux can set the TTL of a single packet.
 	ttl sync.RWMutex
+
+	detours    atomic.Pointer[[]*detour] // newest first; each list is immutable
+	detourMu   sync.Mutex                // serializes the changes of detours, and guards isClosed
+	isClosed   bool
+	forwarding sync.WaitGroup // one goroutine for each detour
 }
 
 func addrPort(addr net.Addr) netip.AddrPort {
@@ -33,6 +40,10 @@ func (s *socket) ReadBatch(messages []ipv4.Message, flags int) (int, error) {
 	n, err := s.ip.ReadBatch(messages, flags)
 	for i := range n {
 		m := &messages[i]
+		if peer := s.peerBehind(m.Addr); peer != nil {
+			m.Addr = peer
+			m.NN = 0 // the control messages describe the local hop, and QUIC would answer from its address
+		}
 		if s.mux.Intercept(m.Buffers[0][:m.N], addrPort(m.Addr)) {
 			m.N = 0
 		}
@@ -44,6 +55,9 @@ func (s *socket) ReadBatch(messages []ipv4.Message, flags int) (int, error) {
 func (s *socket) ReadFrom(b []byte) (int, net.Addr, error) {
 	for {
 		n, from, err := s.UDPConn.ReadFrom(b)
+		if peer := s.peerBehind(from); peer != nil {
+			from = peer
+		}
 		if err != nil || !s.mux.Intercept(b[:n], addrPort(from)) {
 			return n, from, err
 		}
@@ -54,28 +68,33 @@ func (s *socket) ReadFrom(b []byte) (int, net.Addr, error) {
 func (s *socket) WriteTo(b []byte, to net.Addr) (int, error) {
 	s.ttl.RLock()
 	defer s.ttl.RUnlock()
-	return s.UDPConn.WriteTo(b, to)
+	return s.connTo(to).WriteTo(b, to)
 }
 
 // WriteMsgUDP sends a packet with the normal TTL.
 func (s *socket) WriteMsgUDP(b, oob []byte, to *net.UDPAddr) (n, oobn int, err error) {
 	s.ttl.RLock()
 	defer s.ttl.RUnlock()
-	return s.UDPConn.WriteMsgUDP(b, oob, to)
+	return s.connTo(to).WriteMsgUDP(b, oob, to)
 }
 
 func (s *socket) writeWithTTL(packet []byte, to netip.AddrPort, ttl int) error {
 	s.ttl.Lock()
 	defer s.ttl.Unlock()
-	normal, err := s.ip.TTL()
+	return writeWithTTL(s.UDPConn, s.ip, packet, to, ttl)
+}
+
+// writeWithTTL sends a packet from conn, whose options ip sets. A ttl of 0 selects the normal one.
+func writeWithTTL(conn *net.UDPConn, ip *ipv4.PacketConn, packet []byte, to netip.AddrPort, ttl int) error {
+	normal, err := ip.TTL()
 	if err != nil {
 		return err
 	}
-	if err := s.ip.SetTTL(ttl); err != nil {
+	if err := ip.SetTTL(cmp.Or(ttl, normal)); err != nil {
 		return err
 	}
-	_, err = s.WriteToUDPAddrPort(packet, to)
-	return errors.Join(err, s.ip.SetTTL(normal))
+	_, err = conn.WriteToUDPAddrPort(packet, to)
+	return errors.Join(err, ip.SetTTL(normal))
 }
 
 // Close closes the socket and removes it from the Mux.
@@ -83,5 +102,6 @@ func (s *socket) Close() error {
 	s.mux.mu.Lock()
 	s.mux.sockets = slices.DeleteFunc(s.mux.sockets, func(other *socket) bool { return other == s })
 	s.mux.mu.Unlock()
+	s.closeDetours()
 	return s.UDPConn.Close()
 }

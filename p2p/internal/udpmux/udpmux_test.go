@@ -1,6 +1,7 @@
 package udpmux
 
 import (
+	"context"
 	"net"
 	"net/netip"
 	"testing"
@@ -45,5 +46,53 @@ func TestALowTTLAppliesToOnePacket(t *testing.T) {
 		if _, control, _, err := s.ip.ReadFrom(make([]byte, 16)); err != nil || control.TTL != want {
 			t.Errorf("received %v, %v; want TTL %d", control, err, want)
 		}
+	}
+}
+
+func TestPortThatAPeerHitsCarriesThePacketsOfTheQUICSocket(t *testing.T) {
+	m, s := listen(t)
+	_, peer := listen(t)
+	peerAddr := addrPort(peer.LocalAddr())
+	opened := make(chan error)
+	go func() { opened <- m.OpenPorts(t.Context(), []byte("open"), peerAddr, []int{0, 3, 0}) }()
+	buffer := make([]byte, 16)
+	var hit net.Addr
+	for range 3 {
+		_, hit, _ = peer.ReadFrom(buffer)
+	}
+	peer.WriteTo([]byte("probe"), hit)
+	if err := <-opened; err != nil {
+		t.Fatal(err)
+	}
+
+	m.Send([]byte("out"), peerAddr)
+	if n, from, err := peer.ReadFrom(buffer); string(buffer[:n]) != "out" || addrPort(from) != addrPort(hit) {
+		t.Errorf("the peer reads %q from %s, %v", buffer[:n], from, err)
+	}
+	peer.WriteTo([]byte("first"), hit)
+	if n, from, err := s.ReadFrom(buffer); string(buffer[:n]) != "first" || addrPort(from) != peerAddr {
+		t.Errorf("ReadFrom gives %q from %s, %v", buffer[:n], from, err)
+	}
+	peer.WriteTo([]byte("second"), hit)
+	batch := []ipv4.Message{{Buffers: [][]byte{buffer}}}
+	if _, err := s.ReadBatch(batch, 0); string(buffer[:batch[0].N]) != "second" || addrPort(batch[0].Addr) != peerAddr {
+		t.Errorf("ReadBatch gives %+v, %v", batch[0], err)
+	}
+	s.Close()
+	if left := s.loadDetours(); len(left) > 0 {
+		t.Errorf("%d detours outlive the socket", len(left))
+	}
+}
+
+func TestOpenedPortsThatNobodyHitsAreGivenUp(t *testing.T) {
+	m, s := listen(t)
+	_, peer := listen(t)
+	ctx, cancel := context.WithCancel(t.Context())
+	go func() {
+		peer.ReadFrom(make([]byte, 16))
+		cancel()
+	}()
+	if err := m.OpenPorts(ctx, []byte("open"), addrPort(peer.LocalAddr()), []int{0, 0}); err == nil || len(s.loadDetours()) > 0 {
+		t.Errorf("error %v, detours %v", err, s.loadDetours())
 	}
 }

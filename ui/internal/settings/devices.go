@@ -152,7 +152,8 @@ func (d *Dialogs) AskLinkCode() {
 		showQuestion(c.Internet)
 		return err == nil
 	}
-	submit := func() {
+	var submit func()
+	submit = func() {
 		text := code.Text
 		if !check(text) || !s.Begin() {
 			return
@@ -163,6 +164,7 @@ func (d *Dialogs) AskLinkCode() {
 				s.Action.Enable()
 				remark.Set(kit.Explain(err), true)
 				showQuestion(c == chat.CodeNotFound)
+				question.OnTurnedOn = submit
 				return
 			}
 			remark.Set("", false)

@@ -152,3 +152,18 @@ func TestStoragePageShowsDatabaseConversionProgress(t *testing.T) {
 	s.Until("the progress", func() bool { return strings.Contains(s.Words(), "60% done") })
 	s.Until("its end", func() bool { return !strings.Contains(s.Words(), "Converting") })
 }
+
+func TestLinkingIsTriedAgainOnceTheInternetSearchIsTurnedOn(t *testing.T) {
+	n, s := open(t)
+	s.Shown.View.Internet = chat.InternetUnasked
+	n.Fail = chat.Errorf(chat.CodeNotFound, "Your other device is not responding.")
+	s.dialogs.AskLinkCode()
+	sheetstest.OnTop[*kit.Entry](s.Stage)[0].SetText(fakenode.DeviceCode)
+	s.Press(phrase.DeviceJoin)
+	s.Until("the question", func() bool { return s.Reads(phrase.InternetAbout) })
+	n.Mu.Lock()
+	n.Fail = nil
+	n.Mu.Unlock()
+	s.Press(phrase.InternetYes)
+	s.Until("a second attempt", func() bool { return len(n.CallsWithPrefix("link by")) == 2 })
+}

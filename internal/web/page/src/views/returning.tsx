@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { enterAs } from "../model/link";
 import { state, update } from "../model/state";
 import { t } from "../words";
+import { InternetDetails } from "./internet";
 
 export function Returning() {
   const field = useRef<HTMLInputElement>(null);
@@ -31,6 +32,7 @@ export function Returning() {
           {t("Internet")}
         </label>
         <p class="muted">{t("InternetAbout")}</p>
+        <InternetDetails />
         <p class="error" role="alert">
           {state.notice}
         </p>
