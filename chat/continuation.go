@@ -16,8 +16,8 @@ type ContinueOptions struct {
 	// Notice is the text of the message that announces the offer. The node appends a link for members whose version cannot
 	// follow. "" selects an English text.
 	Notice string
-	// LostSince is the time since which somebody else may have the computers in Without. What they have done since then is
-	// ignored. The zero time means now.
+	// LostSince is the time since which somebody else may have the computers in Without. Their edits, votes, removals and
+	// changes of settings since then are undone. The zero time means now.
 	LostSince time.Time
 }
 
@@ -38,8 +38,10 @@ type Offer struct {
 	By        string   // the Member.Title of the member who offers it, and who is the successor's creator
 	LeftOut   []string // the computers of the members who are not in the successor
 	Included  bool     // this node may follow
-	Removed   []string // the computers that are in the successor, although they were removed from this room before the loss
+	Removed   []string // the computers that are in the successor, although they were removed from this room since the loss
 	Relayed   bool     // By has only followed the offer, because this node does not know the device that has made it
+	Unlinks   []string // the user's own computers that following removes from the user's devices
+	Disputed  bool     // another offer leaves the computer behind that has made this one
 	// LostSince is ContinueOptions.LostSince.
 	LostSince time.Time
 }
@@ -47,7 +49,8 @@ type Offer struct {
 func (o *Offer) equal(other *Offer) bool {
 	isSameOffer := o.Successor == other.Successor && o.By == other.By && o.Relayed == other.Relayed
 	hasSameMembers := slices.Equal(o.LeftOut, other.LeftOut) && slices.Equal(o.Removed, other.Removed)
-	return isSameOffer && o.LostSince.Equal(other.LostSince) && o.Included == other.Included && hasSameMembers
+	hasSameEffects := o.LostSince.Equal(other.LostSince) && slices.Equal(o.Unlinks, other.Unlinks) && o.Disputed == other.Disputed
+	return isSameOffer && hasSameEffects && o.Included == other.Included && hasSameMembers
 }
 
 func sameOffers(a, b []Offer) bool {

@@ -154,6 +154,8 @@ type Message struct {
 	// LackEdit has the ids of the members who are not known to have the newest edit, once another member has it. Their read
 	// receipts are for an older text.
 	LackEdit []string
+	// EarlierReaders lists who has read an own message of a room that this one continues. Room.Readers does not cover such a message.
+	EarlierReaders []Person
 	// Mailed reports that a mailbox is known to have the message. It is set for the same messages as
 	// Received.
 	Mailed bool

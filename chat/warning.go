@@ -152,12 +152,9 @@ const (
 	// WarnLeftBehind means that a room includes a computer of Members that another group has left behind. In a group, it is
 	// reported for 30 days.
 	WarnLeftBehind WarningKind = "left-behind"
-	// WarnMissedRemoval means that Members are in a successor, although they had been removed from the room that it continues.
-	// It is reported for 30 days after the offer.
-	WarnMissedRemoval WarningKind = "missed-removal"
-	// WarnEarlierElsewhere means that this device lacks the room that a successor continues, although a linked device has
-	// followed from that room. It is reported for 30 days after this device has joined the successor.
-	WarnEarlierElsewhere WarningKind = "earlier-elsewhere"
+	// WarnMissedSettings means that the room which a successor continues has changes of its name, settings or administrators
+	// that the successor has not taken over. It is reported for a week after the offer.
+	WarnMissedSettings WarningKind = "missed-settings"
 	// WarnInviteEnded means that the newest invite that this device has made no longer works, because another device of
 	// Members, who had been removed before, was removed too. It is reported for a week, or until the next invite.
 	WarnInviteEnded WarningKind = "invite-ended"
@@ -220,6 +217,5 @@ var WarningKinds = []WarningKind{
 	WarnCopied,
 	WarnLeftBehind,
 	WarnVoidAdmission,
-	WarnMissedRemoval,
-	WarnEarlierElsewhere,
+	WarnMissedSettings,
 }

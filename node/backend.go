@@ -26,6 +26,8 @@ func (b backend) Open(ctx context.Context, w *storage.Write) (chat.Room, error) 
 	return b.open(ctx, w)
 }
 
+func (b backend) IsLinked(d ordering.DeviceKey) bool { return b.devices.Has(d) }
+
 func (b backend) MarkVerified(ctx context.Context, p ordering.PersonKey, verified bool) error {
 	return b.markVerified(ctx, p, verified)
 }

@@ -19,7 +19,7 @@ import (
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
-	core "tertulia/ordering/room"
+	"tertulia/p2p"
 )
 
 // This file makes a successor for a room, and offers it to the members (docs/protocol/continuing.md#offer).
@@ -34,7 +34,7 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 		return chat.Room{}, err
 	}
 	v := old.View()
-	offer, err := n.planOffer(ctx, old, o)
+	offer, legacy, err := n.planOffer(ctx, old, o)
 	if err != nil {
 		return chat.Room{}, err
 	}
@@ -46,7 +46,7 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 		return chat.Room{}, chat.Errorf(chat.CodeInvalid, "The message is %d bytes long; at most %d can be sent.",
 			len(o.Notice), maxNoticeBytes)
 	}
-	created, err := n.CreateRoom(ctx, v.Meta.Name, entrytext.OrderOf(v.Mode()))
+	created, err := n.CreateRoom(ctx, legacy.Name, entrytext.OrderOf(v.Mode()))
 	if err != nil {
 		return chat.Room{}, err
 	}
@@ -56,7 +56,7 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 		return chat.Room{}, err
 	}
 	offer.Successor = successor.ID
-	err = n.prepareSuccessor(ctx, old, successor, &offer)
+	err = n.prepareSuccessor(ctx, old, successor, &offer, legacy)
 	if err == nil {
 		err = old.WriteAndWait(ctx, old.OfferEntry(&offer))
 	}
@@ -127,51 +127,70 @@ func (n *Node) roomToContinue(ctx context.Context, ref string) (*replica.Room, e
 		return nil, roomview.OnlyInGroups(v, "continue it in a new room")
 	case v.IsContinued():
 		return nil, v.ErrContinued()
+	case !v.Inside() && n.rooms.Predecessor(r.ID) != nil && v.Meta.State == string(chat.Joining):
+		return nil, chat.Errorf(chat.CodeBusy, "This computer has followed an offer to continue %s, and is still waiting to join.", v.Meta.Name).
+			WithHint("To return to the earlier conversation and make your own offer, leave this one first.")
 	case !v.Inside():
 		return nil, r.WhyClosed(ctx)
 	}
 	return r, nil
 }
 
-// planOffer dates an offer, and divides the members of r into those that o leaves behind and the others.
-func (n *Node) planOffer(ctx context.Context, r *replica.Room, o chat.ContinueOptions) (offer roomview.Offer, err error) {
+// planOffer dates an offer, and divides the members of r into those that o leaves behind and the others. It also returns what the
+// successor takes over.
+func (n *Node) planOffer(ctx context.Context, r *replica.Room, o chat.ContinueOptions) (roomview.Offer, *roomview.Legacy, error) {
 	now := n.host.Now()
-	offer.WallMS, offer.LostMS = now.UnixMilli(), cmp.Or(o.LostSince, now).UnixMilli()
-	if err := o.Check(now); err != nil {
-		return offer, err
+	offer := roomview.Offer{By: n.host.Device, WallMS: now.UnixMilli(), LostMS: cmp.Or(o.LostSince, now).UnixMilli()}
+	err := o.Check(now)
+	if err == nil {
+		offer.Without, err = n.devicesToLeaveBehind(ctx, r, o.Without)
 	}
-	for _, name := range o.Without {
-		_, devices, _, err := n.findMember(ctx, r, name)
-		if err != nil {
-			return offer, err
-		}
-		if slices.Contains(devices, n.host.Device) {
-			return offer, chat.Errorf(chat.CodeInvalid, "%q includes this computer, which cannot be left behind.", name).
-				WithHint("Specify the member by node id or peer id; see `tertulia members ROOM --json`.")
-		}
-		offer.Without = append(offer.Without, devices...)
+	if err != nil {
+		return offer, nil, err
 	}
-	slices.SortFunc(offer.Without, ordering.DeviceKey.Compare)
-	offer.Without = slices.Compact(offer.Without)
-	guests, err := replica.Inspect(ctx, r, func(c *core.Core) []ordering.DeviceKey { return c.Graph().AdmittedBy(offer.Disowns) })
+	legacy, err := r.Legacy(ctx, &offer)
+	if err != nil {
+		return offer, nil, err
+	}
 	v := r.View()
-	for _, m := range v.Members {
+	for _, m := range legacy.Members {
 		isGoing := m.Former || v.HasDeparted(m.Device) || v.Bars(m.Device)
-		isGuestOfFinder := slices.Contains(guests, m.Device) && m.Device != n.host.Device
-		if !isGoing && !isGuestOfFinder && !slices.Contains(offer.Without, m.Device) {
+		if !isGoing && !slices.Contains(legacy.Guests, m.Device) && !slices.Contains(offer.Without, m.Device) {
 			offer.Kept = append(offer.Kept, m.Device)
 		}
 	}
-	return offer, err
+	offer.Settings = legacy.Digest(offer.Kept)
+	return offer, legacy, nil
+}
+
+// devicesToLeaveBehind returns the members of r that some names select, sorted.
+func (n *Node) devicesToLeaveBehind(ctx context.Context, r *replica.Room, names []string) (all []ordering.DeviceKey, _ error) {
+	for _, name := range names {
+		_, devices, _, err := n.findMember(ctx, r, name)
+		if err != nil {
+			return nil, err
+		}
+		isNamed := func(d ordering.DeviceKey) bool { return p2p.PeerIDOf(d) == name }
+		if i := slices.IndexFunc(devices, isNamed); i >= 0 { // the person may have lost only the first of several devices
+			devices = devices[i : i+1]
+		}
+		if slices.Contains(devices, n.host.Device) {
+			return nil, chat.Errorf(chat.CodeInvalid, "%q includes this computer, which cannot be left behind.", name).
+				WithHint("Specify the member by node id or peer id; see `tertulia members ROOM --json`.")
+		}
+		all = append(all, devices...)
+	}
+	slices.SortFunc(all, ordering.DeviceKey.Compare)
+	return slices.Compact(all), nil
 }
 
 // prepareSuccessor gives a new room the members and the settings of old.
-func (n *Node) prepareSuccessor(ctx context.Context, old, successor *replica.Room, offer *roomview.Offer) error {
+func (n *Node) prepareSuccessor(ctx context.Context, old, successor *replica.Room, offer *roomview.Offer, legacy *roomview.Legacy) error {
 	v := old.View()
 	if err := n.admitInAdvance(ctx, v, successor, offer); err != nil {
 		return err
 	}
-	for _, d := range n.decisionsToRepeat(v, offer) {
+	for _, d := range n.decisionsToRepeat(v, offer, legacy) {
 		entry, err := successor.AdminEntry(ctx, d, 0, nil)
 		if err == nil {
 			err = successor.WriteAndWait(ctx, entry)
@@ -181,28 +200,28 @@ func (n *Node) prepareSuccessor(ctx context.Context, old, successor *replica.Roo
 		}
 	}
 	id := successor.ID.String()
-	for _, rule := range v.Rules {
+	for _, rule := range legacy.Rules {
 		if err := n.SetRule(ctx, id, rule, true); err != nil {
 			return err
 		}
 	}
-	if v.Profile.Description != "" {
-		if err := n.SetRoomDescription(ctx, id, v.Profile.Description); err != nil {
+	if legacy.Profile.Description != "" {
+		if err := n.SetRoomDescription(ctx, id, legacy.Profile.Description); err != nil {
 			return err
 		}
 	}
-	if v.Profile.Picture != nil {
-		if err := n.SetRoomPicture(ctx, id, v.Profile.Picture); err != nil {
+	if legacy.Profile.Picture != nil {
+		if err := n.SetRoomPicture(ctx, id, legacy.Profile.Picture); err != nil {
 			return err
 		}
 	}
 	if err := n.phones.RepeatDecisions(ctx, v, successor); err != nil {
 		return err
 	}
-	if err := n.copyRoll(ctx, old.ID.String(), id); err != nil || v.Timer == 0 {
+	if err := n.copyRoll(ctx, old.ID.String(), id); err != nil || legacy.Timer == 0 {
 		return err
 	}
-	return n.SetTimer(ctx, id, v.Timer)
+	return n.SetTimer(ctx, id, legacy.Timer)
 }
 
 // admitInAdvance admits all devices of an offer to the successor, by an invite whose secret is discarded. The devices that
@@ -231,24 +250,25 @@ func (n *Node) admitInAdvance(ctx context.Context, old *roomview.View, successor
 }
 
 // decisionsToRepeat returns the decisions about devices that make a successor like the room of v.
-func (n *Node) decisionsToRepeat(v *roomview.View, offer *roomview.Offer) (decisions []ordering.Decision) {
+func (n *Node) decisionsToRepeat(v *roomview.View, offer *roomview.Offer, legacy *roomview.Legacy) (decisions []ordering.Decision) {
 	for _, d := range offer.Without {
 		decisions = append(decisions, ordering.Decision{Deed: ordering.Expel, Device: d, Name: v.ComputerOf(d)})
 	}
-	bySeniority := slices.SortedStableFunc(slices.Values(v.Members), func(a, b dag.Member) int { return a.Admin - b.Admin })
+	bySeniority := slices.SortedStableFunc(slices.Values(legacy.Members), func(a, b dag.Member) int { return a.Admin - b.Admin })
 	for _, m := range bySeniority {
 		if m.Admin > 0 && m.Device != n.host.Device && slices.Contains(offer.Kept, m.Device) {
 			decisions = append(decisions, ordering.Decision{Deed: ordering.Appoint, Device: m.Device, Name: v.TitleOf(m.Device)})
 		}
 	}
-	for _, b := range v.Mailboxes {
+	for _, b := range legacy.Mailboxes {
 		if !b.Former {
 			added := ordering.Decision{Deed: ordering.Mailbox, Device: b.Device, Name: b.Name, Addrs: b.Addrs, On: true}
 			decisions = append(decisions, added)
 		}
 	}
-	for _, d := range v.Settlers {
-		if v.IsMailbox(d) || slices.Contains(offer.Kept, d) {
+	for _, d := range legacy.Settlers {
+		isMailbox := slices.ContainsFunc(legacy.Mailboxes, func(b dag.Mailbox) bool { return b.Device == d && !b.Former })
+		if isMailbox || slices.Contains(offer.Kept, d) {
 			decisions = append(decisions, ordering.Decision{Deed: ordering.Settle, Device: d, Name: v.TitleOf(d), On: true})
 		}
 	}

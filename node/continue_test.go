@@ -271,49 +271,6 @@ func TestFollowerWhomTheFinderHasRemovedGetsTheLastMessagesOfAMemberWhoFollowsLa
 	}
 }
 
-func TestMemberWhoWasRemovedBeforeTheOfferIsNamedAndGetsNothingMoreOfTheOldRoom(t *testing.T) {
-	t.Parallel()
-	inVirtualTime(t, func(t *testing.T) {
-		nodes := allOff(t, "Ana", "Bob", "Cid", "Dee")
-		ana, bob, cid, dee := nodes[0], nodes[1], nodes[2], nodes[3]
-		switchOn(ana, bob)
-		ana.expel(dee)
-		time.Sleep(meetingTime)
-		bob.tell("secret")
-		switchOff(ana, bob)
-		cid.workAlone(func() { cid.continues("Ana") })
-
-		switchOn(bob, cid)
-		if offer := bob.untilOffers(1)[0]; !slices.Equal(offer.Removed, []string{"Dee"}) {
-			t.Errorf("the offer is %+v", offer)
-		}
-		bob.follows()
-		for _, r := range []*rig{bob, cid} {
-			if w := r.untilWarned(chat.WarnMissedRemoval); !slices.Equal(w.Members, []string{"Dee"}) {
-				t.Errorf("%s is warned of %+v", r.NodeID(), w)
-			}
-			r.wantWarningInView(chat.WarnMissedRemoval)
-		}
-		time.Sleep(meetingTime)
-		switchOff(cid)
-		switchOn(dee)
-		dee.follows()
-		time.Sleep(time.Minute)
-		if said := dee.said(); slices.Contains(said, "secret") {
-			t.Errorf("Dee reads %q", said)
-		}
-
-		switchOn(cid)
-		cid.expel(dee)
-		time.Sleep(meetingTime)
-		dee.join(cid.invite(chat.InviteOptions{}))
-		time.Sleep(meetingTime)
-		if w, isWarned := bob.warned(chat.WarnMissedRemoval); isWarned {
-			t.Errorf("after a new invite, Bob is warned of %+v", w)
-		}
-	})
-}
-
 func TestFollowerWhomTheFinderHasRemovedGetsAndServesTheFilesOfTheOldRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

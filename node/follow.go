@@ -57,6 +57,13 @@ func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Of
 	if successor != nil && !isOffered(v, successor.View()) {
 		return chat.Room{}, chat.Errorf(chat.CodeForbidden, "The offer names a room that somebody else has created.")
 	}
+	for _, id := range v.Followed { // nobody may ever answer for an offer that the user has followed before
+		if other := n.rooms.Room(id); other != nil && other != successor && other.View().Meta.State == string(chat.Joining) {
+			if err := n.LeaveRoom(ctx, id.String()); err != nil {
+				return chat.Room{}, err
+			}
+		}
+	}
 	if _, err := n.useInvite(ctx, successorLink(old, offer.Successor, offer.By)); err != nil {
 		return chat.Room{}, err
 	}
@@ -132,11 +139,8 @@ func (n *Node) leavePredecessors(ctx context.Context, r *replica.Room) (errs err
 		if isDecidedElsewhere {
 			takesBack = !n.devices.HasLeft(old.ID)
 		}
-		if takesBack {
+		if hasOtherSuccessor := len(old.View().Followed) > 1; takesBack || hasOtherSuccessor {
 			return errors.Join(errs, n.returnTo(ctx, old, r))
-		}
-		if hasOtherSuccessor := len(old.View().Followed) > 1; hasOtherSuccessor {
-			return errors.Join(errs, old.SetFollowed(ctx, r.ID, false))
 		}
 		errs = errors.Join(errs, n.leave(old))
 		r = old
@@ -216,10 +220,11 @@ func isInside(successor *replica.Room) bool {
 func (n *Node) tendSuccessors(ctx context.Context) {
 	changes := n.host.Changes(ctx)
 	hasPhones := make(map[ordering.RoomID]bool) // the successors to which the phones have moved
-	follower := following.New(n.host, n.rooms)
+	follower := following.New(n.host, n.rooms, backend{n, n.rooms})
 	mailboxes := mailing.NewSuccessors(n.host)
 	for isOpen := true; isOpen; _, isOpen = <-changes {
 		maps.DeleteFunc(hasPhones, func(id ordering.RoomID, _ bool) bool { return n.rooms.Predecessor(id) == nil })
+		follower.FetchMissingPredecessors(n.people.Linked.Book())
 		for _, old := range n.rooms.All() {
 			for _, id := range old.View().Followed {
 				var err error

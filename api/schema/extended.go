@@ -17,6 +17,8 @@ func offer(o chat.Offer) *pb.Offer {
 		Included:        o.Included,
 		Relayed:         o.Relayed,
 		Removed:         o.Removed,
+		Unlinks:         o.Unlinks,
+		Disputed:        o.Disputed,
 		LostSinceUnixMs: UnixMS(o.LostSince),
 	}
 }
@@ -29,6 +31,8 @@ func chatOffer(o *pb.Offer) chat.Offer {
 		Included:  o.GetIncluded(),
 		Relayed:   o.GetRelayed(),
 		Removed:   o.GetRemoved(),
+		Unlinks:   o.GetUnlinks(),
+		Disputed:  o.GetDisputed(),
 		LostSince: ChatTime(o.GetLostSinceUnixMs()),
 	}
 }

@@ -52,6 +52,7 @@ func Message(m chat.Message) *pb.Message {
 		EditUndelivered: m.EditUndelivered,
 		EditOnlyMailed:  m.EditOnlyMailed,
 		LackEdit:        m.LackEdit,
+		EarlierReaders:  each(m.EarlierReaders, person),
 		Pinned:          m.Pinned,
 		Hidden:          m.Hidden,
 		Reactions: each(m.Reactions, func(r chat.Reaction) *pb.Reaction {
@@ -168,6 +169,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		EditUndelivered: m.GetEditUndelivered(),
 		EditOnlyMailed:  m.GetEditOnlyMailed(),
 		LackEdit:        m.GetLackEdit(),
+		EarlierReaders:  each(m.GetEarlierReaders(), chatPerson),
 		Pinned:          m.GetPinned(),
 		PinnedBy:        chatPerson(m.GetPinnedBy()),
 		Forwarded:       m.GetForwardedFrom(),

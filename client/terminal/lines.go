@@ -277,6 +277,8 @@ type OfferLine struct {
 	Relayed   bool      `json:"relayed,omitempty"`
 	Removed   []string  `json:"removed,omitempty"`
 	LostSince time.Time `json:"lost_since,omitzero"`
+	Unlinks   []string  `json:"unlinks,omitempty"`
+	Disputed  bool      `json:"disputed,omitempty"`
 }
 
 // RoomLines returns rooms as JSON values.
@@ -312,6 +314,8 @@ func RoomLines(rs []chat.Room) []RoomLine {
 				Relayed:   o.Relayed,
 				Removed:   o.Removed,
 				LostSince: o.LostSince,
+				Unlinks:   o.Unlinks,
+				Disputed:  o.Disputed,
 			}
 			lines[i].Offers = append(lines[i].Offers, offer)
 		}

@@ -283,7 +283,7 @@ func (p *pane) progressOf(m chat.Message, readers []chat.Reader) progress {
 		return ownStored
 	case m.EditOnlyMailed:
 		return ownReceived
-	case slices.ContainsFunc(readers, func(r chat.Reader) bool { return m.WasReadBy(&r) }):
+	case len(m.EarlierReaders) > 0, slices.ContainsFunc(readers, func(r chat.Reader) bool { return m.WasReadBy(&r) }):
 		return ownRead
 	case m.Received > 1 || m.Mailed:
 		return ownReceived

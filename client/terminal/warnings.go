@@ -22,7 +22,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
 		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain, chat.WarnInviteEnded,
-		chat.WarnLeftBehind, chat.WarnVoidAdmission, chat.WarnMissedRemoval, chat.WarnEarlierElsewhere:
+		chat.WarnLeftBehind, chat.WarnVoidAdmission, chat.WarnMissedSettings:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -150,13 +150,9 @@ func trustWarning(w chat.Warning) (message, hint string) {
 			people)
 		hint = "If the removal should stand, an administrator must repeat it (tertulia members remove)."
 		return message, hint
-	case chat.WarnMissedRemoval:
-		message = fmt.Sprintf("The removal of %s was missed when the room was continued, so they can read the new room.", people)
-		return message, "If the removal should stand, an administrator must repeat it (tertulia members remove)."
-	case chat.WarnEarlierElsewhere:
-		message = "This computer lacks the messages from before the room was continued. " +
-			"They cannot arrive if you were removed from the earlier room."
-		return message, "To keep them, export the room on your other computer (tertulia export)."
+	case chat.WarnMissedSettings:
+		message = "The earlier room has changes of its name, settings or administrators that came too late for the offer to continue it."
+		return message, "They do not apply here, unless an administrator repeats them."
 	case chat.WarnRemovedAgain:
 		message = fmt.Sprintf("The return of %s no longer counts, because an earlier removal has arrived from another computer.",
 			people)

@@ -243,7 +243,7 @@ func (g *Graph) HasUnlinkedAdmit(own ordering.Origin) bool {
 	return false
 }
 
-// AdmittedBy returns the members that came in only through matching hosts, and the members that came in only through those.
+// AdmittedBy returns the members and former members that came in only through matching hosts, or only through such members.
 // The function matches is given a host, as in [Graph.HostsOf], and the wall clock of the Admit entry.
 func (g *Graph) AdmittedBy(matches func(host ordering.DeviceKey, wallMS int64) bool) (guests []ordering.DeviceKey) {
 	m := &g.members
@@ -263,5 +263,5 @@ func (g *Graph) AdmittedBy(matches func(host ordering.DeviceKey, wallMS int64) b
 			}
 		}
 	}
-	return slices.DeleteFunc(guests, func(d ordering.DeviceKey) bool { return !g.IsMember(d) })
+	return guests
 }

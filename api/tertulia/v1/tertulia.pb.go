@@ -257,6 +257,8 @@ type Message struct {
 	// The ids of the members who are not known to have the newest edit, once another member has it.
 	// Their read receipts are for an older text.
 	LackEdit []string `protobuf:"bytes,55,rep,name=lack_edit,json=lackEdit,proto3" json:"lack_edit,omitempty"`
+	// For an own message of a room that this one continues, who has read it there.
+	EarlierReaders []*Person `protobuf:"bytes,56,rep,name=earlier_readers,json=earlierReaders,proto3" json:"earlier_readers,omitempty"`
 	// A redundant system message that is not displayed, such as a person joining their own direct
 	// conversation.
 	Implied bool `protobuf:"varint,37,opt,name=implied,proto3" json:"implied,omitempty"`
@@ -601,6 +603,13 @@ func (x *Message) GetEditOnlyMailed() bool {
 func (x *Message) GetLackEdit() []string {
 	if x != nil {
 		return x.LackEdit
+	}
+	return nil
+}
+
+func (x *Message) GetEarlierReaders() []*Person {
+	if x != nil {
+		return x.EarlierReaders
 	}
 	return nil
 }
@@ -2937,12 +2946,16 @@ type Offer struct {
 	Included bool `protobuf:"varint,4,opt,name=included,proto3" json:"included,omitempty"`
 	// The member in by has only followed the offer. This node does not know the device that has made it.
 	Relayed bool `protobuf:"varint,5,opt,name=relayed,proto3" json:"relayed,omitempty"`
-	// The computers that are in the successor, although they were removed from this room before the loss.
+	// The computers that are in the successor, although they were removed from this room since the loss.
 	Removed []string `protobuf:"bytes,6,rep,name=removed,proto3" json:"removed,omitempty"`
 	// As in ContinueRoomRequest.
 	LostSinceUnixMs int64 `protobuf:"varint,7,opt,name=lost_since_unix_ms,json=lostSinceUnixMs,proto3" json:"lost_since_unix_ms,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The user's own computers that following removes from the user's devices.
+	Unlinks []string `protobuf:"bytes,8,rep,name=unlinks,proto3" json:"unlinks,omitempty"`
+	// Another offer leaves the computer behind that has made this one.
+	Disputed      bool `protobuf:"varint,9,opt,name=disputed,proto3" json:"disputed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Offer) Reset() {
@@ -3024,6 +3037,20 @@ func (x *Offer) GetLostSinceUnixMs() int64 {
 	return 0
 }
 
+func (x *Offer) GetUnlinks() []string {
+	if x != nil {
+		return x.Unlinks
+	}
+	return nil
+}
+
+func (x *Offer) GetDisputed() bool {
+	if x != nil {
+		return x.Disputed
+	}
+	return false
+}
+
 type ContinueRoomRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
@@ -3031,7 +3058,8 @@ type ContinueRoomRequest struct {
 	Without []string `protobuf:"bytes,2,rep,name=without,proto3" json:"without,omitempty"`
 	// The text of the message that announces the offer; empty selects an English text.
 	Notice string `protobuf:"bytes,3,opt,name=notice,proto3" json:"notice,omitempty"`
-	// Since when somebody else may have the computers in without. What they have done since then is ignored. 0 means now.
+	// Since when somebody else may have the computers in without. Their edits, votes, removals and changes of
+	// settings since then are undone. 0 means now.
 	LostSinceUnixMs int64 `protobuf:"varint,4,opt,name=lost_since_unix_ms,json=lostSinceUnixMs,proto3" json:"lost_since_unix_ms,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
@@ -17328,7 +17356,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xdf\f\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\x9d\r\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -17378,7 +17406,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vleft_behind\x185 \x01(\bR\n" +
 	"leftBehind\x12(\n" +
 	"\x10edit_only_mailed\x186 \x01(\bR\x0eeditOnlyMailed\x12\x1b\n" +
-	"\tlack_edit\x187 \x03(\tR\blackEdit\x12\x18\n" +
+	"\tlack_edit\x187 \x03(\tR\blackEdit\x12<\n" +
+	"\x0fearlier_readers\x188 \x03(\v2\x13.tertulia.v1.PersonR\x0eearlierReaders\x12\x18\n" +
 	"\aimplied\x18% \x01(\bR\aimplied\x120\n" +
 	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\x12\x14\n" +
 	"\x05album\x18' \x01(\tR\x05album\x12\x12\n" +
@@ -17568,7 +17597,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tcontinues\x18, \x03(\tR\tcontinues\x12#\n" +
 	"\rearlier_total\x18- \x01(\x04R\fearlierTotal\x12\x1c\n" +
 	"\tsuccessor\x18. \x01(\tR\tsuccessor\x12\x1b\n" +
-	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\"\xcd\x01\n" +
+	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\"\x83\x02\n" +
 	"\x05Offer\x12\x1c\n" +
 	"\tsuccessor\x18\x01 \x01(\tR\tsuccessor\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\tR\x02by\x12\x19\n" +
@@ -17576,7 +17605,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bincluded\x18\x04 \x01(\bR\bincluded\x12\x18\n" +
 	"\arelayed\x18\x05 \x01(\bR\arelayed\x12\x18\n" +
 	"\aremoved\x18\x06 \x03(\tR\aremoved\x12+\n" +
-	"\x12lost_since_unix_ms\x18\a \x01(\x03R\x0flostSinceUnixMs\"\x88\x01\n" +
+	"\x12lost_since_unix_ms\x18\a \x01(\x03R\x0flostSinceUnixMs\x12\x18\n" +
+	"\aunlinks\x18\b \x03(\tR\aunlinks\x12\x1a\n" +
+	"\bdisputed\x18\t \x01(\bR\bdisputed\"\x88\x01\n" +
 	"\x13ContinueRoomRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x18\n" +
 	"\awithout\x18\x02 \x03(\tR\awithout\x12\x16\n" +
@@ -19011,339 +19042,340 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	41,  // 3: tertulia.v1.Message.deleted_by:type_name -> tertulia.v1.Person
 	25,  // 4: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	4,   // 5: tertulia.v1.Message.file:type_name -> tertulia.v1.File
-	41,  // 6: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
-	230, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
-	3,   // 8: tertulia.v1.Message.link_preview:type_name -> tertulia.v1.LinkPreview
-	15,  // 9: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
-	16,  // 10: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
-	17,  // 11: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
-	18,  // 12: tertulia.v1.ClearFilesResponse.cleared:type_name -> tertulia.v1.Cleared
-	17,  // 13: tertulia.v1.SetFileLimitsRequest.limits:type_name -> tertulia.v1.FileLimits
-	18,  // 14: tertulia.v1.SetFileLimitsResponse.cleared:type_name -> tertulia.v1.Cleared
-	41,  // 15: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
-	29,  // 16: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
-	2,   // 17: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
-	28,  // 18: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
-	42,  // 19: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
-	41,  // 20: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
-	43,  // 21: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
-	44,  // 22: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
-	42,  // 23: tertulia.v1.RoomInfo.read_elsewhere:type_name -> tertulia.v1.Reader
-	40,  // 24: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
-	40,  // 25: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
-	41,  // 26: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	236, // 27: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
-	212, // 28: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
-	31,  // 29: tertulia.v1.RoomInfo.offers:type_name -> tertulia.v1.Offer
-	30,  // 30: tertulia.v1.ContinueRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	259, // 31: tertulia.v1.Workspace.drafts:type_name -> tertulia.v1.Workspace.DraftsEntry
-	36,  // 32: tertulia.v1.Workspace.folders:type_name -> tertulia.v1.RoomFolder
-	35,  // 33: tertulia.v1.SyncWorkspaceRequest.base:type_name -> tertulia.v1.Workspace
-	35,  // 34: tertulia.v1.SyncWorkspaceRequest.edited:type_name -> tertulia.v1.Workspace
-	35,  // 35: tertulia.v1.SyncWorkspaceResponse.workspace:type_name -> tertulia.v1.Workspace
-	30,  // 36: tertulia.v1.FollowRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	41,  // 37: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
-	41,  // 38: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	260, // 39: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
-	50,  // 40: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
-	45,  // 41: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
-	46,  // 42: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	261, // 43: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	223, // 44: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	229, // 45: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
-	3,   // 46: tertulia.v1.SendMessageRequest.link_preview:type_name -> tertulia.v1.LinkPreview
-	54,  // 47: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	60,  // 48: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	54,  // 49: tertulia.v1.SendStreamRequest.message:type_name -> tertulia.v1.SendMessageRequest
-	60,  // 50: tertulia.v1.SendStreamResponse.outcome:type_name -> tertulia.v1.Outcome
-	55,  // 51: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
-	0,   // 52: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	61,  // 53: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	63,  // 54: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
-	2,   // 55: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	64,  // 56: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	42,  // 57: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
-	2,   // 58: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 59: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	41,  // 60: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	73,  // 61: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	42,  // 62: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
-	2,   // 63: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 64: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	47,  // 65: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	77,  // 66: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	41,  // 67: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	26,  // 68: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	43,  // 69: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	90,  // 70: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
-	2,   // 71: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	41,  // 72: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	30,  // 73: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
-	47,  // 74: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	30,  // 75: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	30,  // 76: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	30,  // 77: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	30,  // 78: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	147, // 79: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	29,  // 80: tertulia.v1.Device.groups:type_name -> tertulia.v1.Progress
-	153, // 81: tertulia.v1.LinkCandidatesResponse.candidates:type_name -> tertulia.v1.LinkCandidate
-	153, // 82: tertulia.v1.ConfirmLinkRequest.candidate:type_name -> tertulia.v1.LinkCandidate
-	152, // 83: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	166, // 84: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	166, // 85: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	48,  // 86: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	51,  // 87: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	262, // 88: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	49,  // 89: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	176, // 90: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	247, // 91: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
-	175, // 92: tertulia.v1.StatusResponse.announcements:type_name -> tertulia.v1.Announcements
-	30,  // 93: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	48,  // 94: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	193, // 95: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	41,  // 96: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	176, // 97: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	263, // 98: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	2,   // 99: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 100: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 101: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	30,  // 102: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	28,  // 103: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	205, // 104: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
-	41,  // 105: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	204, // 106: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	204, // 107: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	224, // 108: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
-	41,  // 109: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
-	224, // 110: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
-	227, // 111: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
-	228, // 112: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
-	41,  // 113: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
-	227, // 114: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
-	227, // 115: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
-	41,  // 116: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
-	224, // 117: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
-	223, // 118: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	41,  // 119: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	231, // 120: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	41,  // 121: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	41,  // 122: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	225, // 123: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
-	226, // 124: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
-	41,  // 125: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	41,  // 126: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	230, // 127: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	236, // 128: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	236, // 129: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	246, // 130: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	248, // 131: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	246, // 132: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	245, // 133: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	245, // 134: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	246, // 135: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	52,  // 136: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	54,  // 137: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	56,  // 138: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	5,   // 139: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	7,   // 140: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	9,   // 141: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	23,  // 142: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	62,  // 143: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	66,  // 144: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	68,  // 145: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	70,  // 146: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	72,  // 147: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	75,  // 148: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	93,  // 149: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	105, // 150: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	95,  // 151: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	103, // 152: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	97,  // 153: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	99,  // 154: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	101, // 155: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	107, // 156: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	109, // 157: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	111, // 158: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	113, // 159: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	115, // 160: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	11,  // 161: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	13,  // 162: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	19,  // 163: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	21,  // 164: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	117, // 165: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	119, // 166: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	121, // 167: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	123, // 168: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	125, // 169: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	127, // 170: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	141, // 171: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	143, // 172: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	145, // 173: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	148, // 174: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	150, // 175: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	158, // 176: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	160, // 177: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	162, // 178: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	164, // 179: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	167, // 180: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	169, // 181: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	171, // 182: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	173, // 183: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	177, // 184: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	179, // 185: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	181, // 186: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	183, // 187: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	185, // 188: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	187, // 189: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	189, // 190: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	191, // 191: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	194, // 192: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	82,  // 193: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	78,  // 194: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	80,  // 195: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	84,  // 196: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	86,  // 197: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	88,  // 198: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	91,  // 199: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	202, // 200: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	196, // 201: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	198, // 202: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	200, // 203: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	206, // 204: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	208, // 205: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	210, // 206: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	221, // 207: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	213, // 208: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
-	217, // 209: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
-	219, // 210: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
-	215, // 211: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
-	58,  // 212: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
-	133, // 213: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
-	139, // 214: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
-	32,  // 215: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
-	34,  // 216: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
-	37,  // 217: tertulia.v1.ExtendedService.SyncWorkspace:input_type -> tertulia.v1.SyncWorkspaceRequest
-	154, // 218: tertulia.v1.ExtendedService.LinkCandidates:input_type -> tertulia.v1.LinkCandidatesRequest
-	156, // 219: tertulia.v1.ExtendedService.ConfirmLink:input_type -> tertulia.v1.ConfirmLinkRequest
-	135, // 220: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
-	137, // 221: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
-	129, // 222: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
-	131, // 223: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
-	232, // 224: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	234, // 225: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	237, // 226: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	239, // 227: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	241, // 228: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	243, // 229: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	249, // 230: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	251, // 231: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	253, // 232: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	255, // 233: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	257, // 234: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	53,  // 235: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	55,  // 236: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	57,  // 237: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	6,   // 238: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	8,   // 239: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	10,  // 240: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	24,  // 241: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	65,  // 242: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	67,  // 243: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	69,  // 244: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	71,  // 245: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	74,  // 246: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	76,  // 247: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	94,  // 248: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	106, // 249: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	96,  // 250: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	104, // 251: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	98,  // 252: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	100, // 253: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	102, // 254: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	108, // 255: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	110, // 256: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	112, // 257: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	114, // 258: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	116, // 259: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	12,  // 260: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	14,  // 261: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	20,  // 262: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	22,  // 263: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	118, // 264: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	120, // 265: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	122, // 266: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	124, // 267: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	126, // 268: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	128, // 269: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	142, // 270: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	144, // 271: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	146, // 272: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	149, // 273: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	151, // 274: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	159, // 275: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	161, // 276: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	163, // 277: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	165, // 278: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	168, // 279: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	170, // 280: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	172, // 281: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	174, // 282: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	178, // 283: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	180, // 284: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	182, // 285: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	184, // 286: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	186, // 287: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	188, // 288: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	190, // 289: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	192, // 290: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	195, // 291: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	83,  // 292: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	79,  // 293: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	81,  // 294: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	85,  // 295: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	87,  // 296: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	89,  // 297: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	92,  // 298: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	203, // 299: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	197, // 300: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	199, // 301: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	201, // 302: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	207, // 303: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	209, // 304: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	211, // 305: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	222, // 306: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	214, // 307: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
-	218, // 308: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
-	220, // 309: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
-	216, // 310: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
-	59,  // 311: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
-	134, // 312: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
-	140, // 313: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
-	33,  // 314: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
-	39,  // 315: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
-	38,  // 316: tertulia.v1.ExtendedService.SyncWorkspace:output_type -> tertulia.v1.SyncWorkspaceResponse
-	155, // 317: tertulia.v1.ExtendedService.LinkCandidates:output_type -> tertulia.v1.LinkCandidatesResponse
-	157, // 318: tertulia.v1.ExtendedService.ConfirmLink:output_type -> tertulia.v1.ConfirmLinkResponse
-	136, // 319: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
-	138, // 320: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
-	130, // 321: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
-	132, // 322: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
-	233, // 323: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	235, // 324: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	238, // 325: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	240, // 326: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	242, // 327: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	244, // 328: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	250, // 329: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	252, // 330: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	254, // 331: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	256, // 332: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	258, // 333: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	235, // [235:334] is the sub-list for method output_type
-	136, // [136:235] is the sub-list for method input_type
-	136, // [136:136] is the sub-list for extension type_name
-	136, // [136:136] is the sub-list for extension extendee
-	0,   // [0:136] is the sub-list for field type_name
+	41,  // 6: tertulia.v1.Message.earlier_readers:type_name -> tertulia.v1.Person
+	41,  // 7: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
+	230, // 8: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
+	3,   // 9: tertulia.v1.Message.link_preview:type_name -> tertulia.v1.LinkPreview
+	15,  // 10: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
+	16,  // 11: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
+	17,  // 12: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
+	18,  // 13: tertulia.v1.ClearFilesResponse.cleared:type_name -> tertulia.v1.Cleared
+	17,  // 14: tertulia.v1.SetFileLimitsRequest.limits:type_name -> tertulia.v1.FileLimits
+	18,  // 15: tertulia.v1.SetFileLimitsResponse.cleared:type_name -> tertulia.v1.Cleared
+	41,  // 16: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
+	29,  // 17: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
+	2,   // 18: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
+	28,  // 19: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
+	42,  // 20: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
+	41,  // 21: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
+	43,  // 22: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
+	44,  // 23: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
+	42,  // 24: tertulia.v1.RoomInfo.read_elsewhere:type_name -> tertulia.v1.Reader
+	40,  // 25: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
+	40,  // 26: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
+	41,  // 27: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
+	236, // 28: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	212, // 29: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
+	31,  // 30: tertulia.v1.RoomInfo.offers:type_name -> tertulia.v1.Offer
+	30,  // 31: tertulia.v1.ContinueRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	259, // 32: tertulia.v1.Workspace.drafts:type_name -> tertulia.v1.Workspace.DraftsEntry
+	36,  // 33: tertulia.v1.Workspace.folders:type_name -> tertulia.v1.RoomFolder
+	35,  // 34: tertulia.v1.SyncWorkspaceRequest.base:type_name -> tertulia.v1.Workspace
+	35,  // 35: tertulia.v1.SyncWorkspaceRequest.edited:type_name -> tertulia.v1.Workspace
+	35,  // 36: tertulia.v1.SyncWorkspaceResponse.workspace:type_name -> tertulia.v1.Workspace
+	30,  // 37: tertulia.v1.FollowRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	41,  // 38: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
+	41,  // 39: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
+	260, // 40: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	50,  // 41: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
+	45,  // 42: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
+	46,  // 43: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
+	261, // 44: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	223, // 45: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	229, // 46: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	3,   // 47: tertulia.v1.SendMessageRequest.link_preview:type_name -> tertulia.v1.LinkPreview
+	54,  // 48: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	60,  // 49: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	54,  // 50: tertulia.v1.SendStreamRequest.message:type_name -> tertulia.v1.SendMessageRequest
+	60,  // 51: tertulia.v1.SendStreamResponse.outcome:type_name -> tertulia.v1.Outcome
+	55,  // 52: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	0,   // 53: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
+	61,  // 54: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	63,  // 55: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	2,   // 56: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
+	64,  // 57: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	42,  // 58: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	2,   // 59: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 60: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
+	41,  // 61: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	73,  // 62: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	42,  // 63: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	2,   // 64: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 65: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
+	47,  // 66: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	77,  // 67: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	41,  // 68: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	26,  // 69: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	43,  // 70: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	90,  // 71: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	2,   // 72: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
+	41,  // 73: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	30,  // 74: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
+	47,  // 75: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	30,  // 76: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	30,  // 77: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	30,  // 78: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	30,  // 79: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	147, // 80: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	29,  // 81: tertulia.v1.Device.groups:type_name -> tertulia.v1.Progress
+	153, // 82: tertulia.v1.LinkCandidatesResponse.candidates:type_name -> tertulia.v1.LinkCandidate
+	153, // 83: tertulia.v1.ConfirmLinkRequest.candidate:type_name -> tertulia.v1.LinkCandidate
+	152, // 84: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	166, // 85: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	166, // 86: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	48,  // 87: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	51,  // 88: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	262, // 89: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	49,  // 90: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	176, // 91: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	247, // 92: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	175, // 93: tertulia.v1.StatusResponse.announcements:type_name -> tertulia.v1.Announcements
+	30,  // 94: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	48,  // 95: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	193, // 96: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	41,  // 97: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	176, // 98: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	263, // 99: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	2,   // 100: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 101: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 102: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	30,  // 103: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	28,  // 104: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	205, // 105: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	41,  // 106: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	204, // 107: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	204, // 108: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	224, // 109: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
+	41,  // 110: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
+	224, // 111: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
+	227, // 112: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
+	228, // 113: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
+	41,  // 114: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
+	227, // 115: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
+	227, // 116: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
+	41,  // 117: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
+	224, // 118: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
+	223, // 119: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	41,  // 120: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	231, // 121: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	41,  // 122: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	41,  // 123: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	225, // 124: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
+	226, // 125: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
+	41,  // 126: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	41,  // 127: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	230, // 128: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	236, // 129: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	236, // 130: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	246, // 131: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	248, // 132: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	246, // 133: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	245, // 134: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	245, // 135: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	246, // 136: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	52,  // 137: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	54,  // 138: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	56,  // 139: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	5,   // 140: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	7,   // 141: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	9,   // 142: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	23,  // 143: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	62,  // 144: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	66,  // 145: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	68,  // 146: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	70,  // 147: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	72,  // 148: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	75,  // 149: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	93,  // 150: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	105, // 151: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	95,  // 152: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	103, // 153: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	97,  // 154: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	99,  // 155: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	101, // 156: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	107, // 157: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	109, // 158: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	111, // 159: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	113, // 160: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	115, // 161: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	11,  // 162: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	13,  // 163: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	19,  // 164: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	21,  // 165: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	117, // 166: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	119, // 167: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	121, // 168: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	123, // 169: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	125, // 170: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	127, // 171: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	141, // 172: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	143, // 173: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	145, // 174: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	148, // 175: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	150, // 176: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	158, // 177: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	160, // 178: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	162, // 179: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	164, // 180: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	167, // 181: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	169, // 182: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	171, // 183: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	173, // 184: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	177, // 185: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	179, // 186: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	181, // 187: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	183, // 188: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	185, // 189: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	187, // 190: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	189, // 191: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	191, // 192: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	194, // 193: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	82,  // 194: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	78,  // 195: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	80,  // 196: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	84,  // 197: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	86,  // 198: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	88,  // 199: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	91,  // 200: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	202, // 201: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	196, // 202: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	198, // 203: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	200, // 204: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	206, // 205: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	208, // 206: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	210, // 207: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	221, // 208: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	213, // 209: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	217, // 210: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	219, // 211: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	215, // 212: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
+	58,  // 213: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
+	133, // 214: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
+	139, // 215: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
+	32,  // 216: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
+	34,  // 217: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
+	37,  // 218: tertulia.v1.ExtendedService.SyncWorkspace:input_type -> tertulia.v1.SyncWorkspaceRequest
+	154, // 219: tertulia.v1.ExtendedService.LinkCandidates:input_type -> tertulia.v1.LinkCandidatesRequest
+	156, // 220: tertulia.v1.ExtendedService.ConfirmLink:input_type -> tertulia.v1.ConfirmLinkRequest
+	135, // 221: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
+	137, // 222: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
+	129, // 223: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
+	131, // 224: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
+	232, // 225: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	234, // 226: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	237, // 227: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	239, // 228: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	241, // 229: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	243, // 230: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	249, // 231: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	251, // 232: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	253, // 233: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	255, // 234: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	257, // 235: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	53,  // 236: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	55,  // 237: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	57,  // 238: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	6,   // 239: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	8,   // 240: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	10,  // 241: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	24,  // 242: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	65,  // 243: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	67,  // 244: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	69,  // 245: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	71,  // 246: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	74,  // 247: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	76,  // 248: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	94,  // 249: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	106, // 250: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	96,  // 251: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	104, // 252: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	98,  // 253: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	100, // 254: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	102, // 255: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	108, // 256: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	110, // 257: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	112, // 258: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	114, // 259: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	116, // 260: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	12,  // 261: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	14,  // 262: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	20,  // 263: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	22,  // 264: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	118, // 265: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	120, // 266: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	122, // 267: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	124, // 268: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	126, // 269: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	128, // 270: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	142, // 271: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	144, // 272: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	146, // 273: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	149, // 274: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	151, // 275: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	159, // 276: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	161, // 277: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	163, // 278: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	165, // 279: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	168, // 280: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	170, // 281: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	172, // 282: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	174, // 283: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	178, // 284: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	180, // 285: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	182, // 286: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	184, // 287: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	186, // 288: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	188, // 289: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	190, // 290: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	192, // 291: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	195, // 292: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	83,  // 293: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	79,  // 294: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	81,  // 295: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	85,  // 296: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	87,  // 297: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	89,  // 298: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	92,  // 299: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	203, // 300: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	197, // 301: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	199, // 302: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	201, // 303: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	207, // 304: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	209, // 305: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	211, // 306: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	222, // 307: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	214, // 308: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	218, // 309: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	220, // 310: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	216, // 311: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
+	59,  // 312: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
+	134, // 313: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
+	140, // 314: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
+	33,  // 315: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
+	39,  // 316: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
+	38,  // 317: tertulia.v1.ExtendedService.SyncWorkspace:output_type -> tertulia.v1.SyncWorkspaceResponse
+	155, // 318: tertulia.v1.ExtendedService.LinkCandidates:output_type -> tertulia.v1.LinkCandidatesResponse
+	157, // 319: tertulia.v1.ExtendedService.ConfirmLink:output_type -> tertulia.v1.ConfirmLinkResponse
+	136, // 320: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
+	138, // 321: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
+	130, // 322: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
+	132, // 323: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
+	233, // 324: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	235, // 325: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	238, // 326: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	240, // 327: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	242, // 328: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	244, // 329: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	250, // 330: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	252, // 331: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	254, // 332: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	256, // 333: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	258, // 334: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	236, // [236:335] is the sub-list for method output_type
+	137, // [137:236] is the sub-list for method input_type
+	137, // [137:137] is the sub-list for extension type_name
+	137, // [137:137] is the sub-list for extension extendee
+	0,   // [0:137] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }

@@ -33,8 +33,11 @@ The earlier messages stay readable above the new ones, and the room's name then 
 new room. Each member decides whether to follow, with: tertulia rooms follow NAME
 
 Use --lost-since if somebody else may have the computer. Its messages since that time are
-marked, its edits and votes are ignored, and whoever has joined through it or its invites
-is left out. Without the flag, everything that it has done until now counts as its owner's.`,
+marked. Its edits, votes, removals and changes of settings are undone, and whoever has joined
+through it or its invites is left out. A message that it has deleted may be gone for good.
+Without the flag, everything that it has done until now counts as its owner's.
+
+A computer of your own that you leave behind is also removed from your devices.`,
 		Example: `  tertulia rooms continue family --without old-laptop --lost-since "yesterday 18:30" --yes`,
 	}
 	flags := addClientFlags(cmd)
@@ -90,7 +93,11 @@ func previewContinuing(ctx context.Context, c *client.Client, o *chat.ContinueOp
 	case o.LostSince.IsZero():
 		who += "What was done there until now stays valid, unless you give the time of the loss with --lost-since."
 	default:
-		who += words.LostSince(o.LostSince)
+		who += words.LostSince(o.LostSince) + " Its edits, votes, removals and changes of settings since then are undone. " +
+			"A message that it has deleted may be gone for good."
+	}
+	if devices, _ := c.Devices(ctx); len(devices) > 1 && len(names) > 0 { // the preview does not depend on this list
+		who += " A computer of your own that you leave behind is also removed from your devices."
 	}
 	return chat.Errorf(chat.CodeInvalid, "This would offer to continue the room in a new one, %s", who).
 		WithHint("To make the offer, add --yes.")

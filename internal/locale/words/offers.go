@@ -10,6 +10,9 @@ import (
 
 // Offer says who offers to continue a room, and who is left out.
 func Offer(o *chat.Offer) string {
+	if !o.Included && o.Relayed {
+		return o.By + " has followed an offer to continue the room in a new one, without this computer."
+	}
 	if !o.Included {
 		return o.By + " continues the room in a new one, without this computer."
 	}
@@ -21,7 +24,13 @@ func Offer(o *chat.Offer) string {
 		who += " " + LostSince(o.LostSince)
 	}
 	if len(o.Removed) > 0 {
-		who += " Careful: it includes " + List(o.Removed) + ", who had been removed and would read what you write there."
+		who += " It includes " + List(o.Removed) + ", who had been removed since then."
+	}
+	if len(o.Unlinks) > 0 {
+		who += " Following also removes " + List(o.Unlinks) + " from your devices."
+	}
+	if o.Disputed {
+		who += " Careful: it comes from a computer that another offer leaves behind, and that may be in other hands."
 	}
 	if o.Relayed {
 		return o.By + " has followed an offer to continue the room in a new one, " + who +
@@ -32,7 +41,7 @@ func Offer(o *chat.Offer) string {
 
 // LostSince says what the time of a loss means.
 func LostSince(t time.Time) string {
-	return "What was done on the lost computer since " + zone.Local(t).Format(time.DateTime) + " is ignored."
+	return "The lost computer is not trusted from " + zone.Local(t).Format(time.DateTime) + " on."
 }
 
 // WithoutCreator is the advice for a repair that only the creator's computer can make. It starts with a space.

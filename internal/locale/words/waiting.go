@@ -50,7 +50,8 @@ func Waiting(room string, w chat.Waiting) string {
 		return "You no longer exchange messages with the others, because " + List(w.Members) +
 			" let you in and lost the right to do so before they learned of you. Ask one of them for a new invite."
 	case chat.WaitFollower:
-		return "Nobody who is in the new room can be reached." + joiningContinues + "somebody who has followed can."
+		return "Nobody who is in the new room can be reached." + joiningContinues + "somebody who has followed can. " +
+			"Leaving this room (tertulia rooms leave) returns you to the earlier one."
 	case chat.WaitHistory:
 		return "Fetching the history."
 	case chat.WaitRestored:

@@ -14,13 +14,13 @@ import (
 	"tertulia/internal/view/roster"
 )
 
-// nobody is the key of the option that leaves no computer behind. No node id is empty or blank.
+// nobody is the key of the option that leaves no computer behind. No peer id is empty or blank.
 const nobody = " "
 
 // Continue offers to continue the group r in a successor, without the computers that the reader chooses.
 func (s Set) Continue(r *chat.Room) Action { return s.continueWithout(r, "") }
 
-// continueWithout is like Continue, with the computer of a node id ticked in advance.
+// continueWithout is like Continue, with the computer of a peer id ticked in advance.
 func (s Set) continueWithout(r *chat.Room, lost string) Action {
 	node := capability.Of(s.Node).Extended
 	if node == nil || r.Private() || !roomtext.MayWrite(r) || r.Members < 2 {
@@ -40,6 +40,9 @@ func (s Set) continueWithout(r *chat.Room, lost string) Action {
 			Text:   s.Lang.Tr(phrase.ContinueAbout),
 			Fields: []Field{computers, lostSince},
 			Notes:  []string{s.Lang.Tr(phrase.LostSinceAbout)},
+		}
+		if devices, _ := s.Node.Devices(ctx); len(devices) > 1 { // the offer does not depend on this list
+			d.Notes = append(d.Notes, s.Lang.Tr(phrase.ContinueUnlinks))
 		}
 		if len(s.codesOf(ctx, room)) > 0 {
 			d.Notes = append(d.Notes, s.Lang.Tr(phrase.ContinueCodes))
@@ -62,7 +65,7 @@ func (s Set) continueWithout(r *chat.Room, lost string) Action {
 	return Action{ID: "continue", Label: s.Lang.Tr(phrase.ContinueRoom), Icon: IconComputer, Load: load}
 }
 
-// computersField lists the other members' computers by node id, because a person may have lost only one of several.
+// computersField lists the other members' computers one by one, because a person may have lost only one of several.
 func (s Set) computersField(members []chat.Member, lost string) Field {
 	f := Field{ID: "without", Kind: Many, Label: s.Lang.Tr(phrase.ContinueWithout)}
 	for i := range members {
@@ -72,7 +75,7 @@ func (s Set) computersField(members []chat.Member, lost string) Field {
 		}
 		label := markup.VisibleLine(chat.ComputerName(m.Title, m.Name))
 		below := roster.MemberCard(s.Lang, m).Below
-		f.Options = append(f.Options, Option{Key: m.Name, Label: label, Below: below, Chosen: m.Name == lost})
+		f.Options = append(f.Options, Option{Key: m.PeerID, Label: label, Below: below, Chosen: m.PeerID == lost})
 	}
 	f.Options = append(f.Options, Option{Key: nobody, Label: s.Lang.Tr(phrase.ContinueNobody)})
 	return f

@@ -27,7 +27,7 @@ func TestContinuingTicksTheLostComputerAndPassesOnTheTimeOfItsLoss(t *testing.T)
 	r := newRig(t)
 	node := &continuingNode{Node: r.node}
 	r.Node, r.room().Members = node, 3
-	lost := r.node.People[1].Name
+	lost := r.node.People[1].PeerID
 	offer := r.continueWithout(r.room(), lost)
 	for _, o := range r.follow(offer, nil).Dialog.Field("without").Options {
 		if o.Chosen != (o.Key == lost) {

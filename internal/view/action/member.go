@@ -121,7 +121,7 @@ func (s Set) ToggleBlock(p *chat.Person) Action {
 // remove the creator's computer, so any member can instead continue the group without it while it is away.
 func (s Set) Manage(r *chat.Room, members []chat.Member, m *chat.Member) []Action {
 	if m.Creator && !m.Self && m.State != chat.PeerConnected && !roster.MayDecide(members, m) {
-		return offered(s.continueWithout(r, m.Name))
+		return offered(s.continueWithout(r, m.PeerID))
 	}
 	if m.Self || !roster.MayDecide(members, m) || !roomtext.MayWrite(r) {
 		return nil

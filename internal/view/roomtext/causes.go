@@ -179,17 +179,16 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 }
 
 var conflictPhrases = map[chat.WarningKind]string{
-	chat.WarnStray:            phrase.StrayJoined,
-	chat.WarnReinstated:       phrase.Reinstated,
-	chat.WarnRemovedAgain:     phrase.RemovedAgain,
-	chat.WarnUninvited:        phrase.Uninvited,
-	chat.WarnVoidAdmission:    phrase.VoidAdmission,
-	chat.WarnLateRefusal:      phrase.LateRefusal,
-	chat.WarnLeftBehind:       phrase.LeftBehindDirect,
-	chat.WarnMissedRemoval:    phrase.MissedRemoval,
-	chat.WarnEarlierElsewhere: phrase.EarlierElsewhere,
-	chat.WarnInviteEnded:      phrase.InviteEnded,
-	chat.WarnReordered:        phrase.Reordered,
+	chat.WarnStray:          phrase.StrayJoined,
+	chat.WarnReinstated:     phrase.Reinstated,
+	chat.WarnRemovedAgain:   phrase.RemovedAgain,
+	chat.WarnUninvited:      phrase.Uninvited,
+	chat.WarnVoidAdmission:  phrase.VoidAdmission,
+	chat.WarnLateRefusal:    phrase.LateRefusal,
+	chat.WarnLeftBehind:     phrase.LeftBehindDirect,
+	chat.WarnMissedSettings: phrase.MissedSettings,
+	chat.WarnInviteEnded:    phrase.InviteEnded,
+	chat.WarnReordered:      phrase.Reordered,
 }
 
 // conflictsOfAll lists the conflicts that every member is shown.
@@ -197,8 +196,7 @@ var conflictsOfAll = []chat.WarningKind{
 	chat.WarnStray,
 	chat.WarnLateRefusal,
 	chat.WarnLeftBehind,
-	chat.WarnMissedRemoval,
-	chat.WarnEarlierElsewhere,
+	chat.WarnMissedSettings,
 	chat.WarnReordered,
 }
 

@@ -11,6 +11,8 @@ import (
 func OfferText(lang locale.Language, o *chat.Offer) string {
 	text := phrase.OfferWithout
 	switch {
+	case !o.Included && o.Relayed:
+		text = phrase.RelayedExcludes
 	case !o.Included:
 		text = phrase.OfferExcludes
 	case o.Relayed && len(o.LeftOut) == 0:
@@ -26,6 +28,12 @@ func OfferText(lang locale.Language, o *chat.Offer) string {
 	}
 	if o.Included && len(o.Removed) > 0 {
 		text += " " + lang.Tr(phrase.OfferHasRemoved, locale.Args{"Names": markup.VisibleLine(lang.Names(o.Removed))})
+	}
+	if o.Included && len(o.Unlinks) > 0 {
+		text += " " + lang.Tr(phrase.OfferUnlinks, locale.Args{"Names": markup.VisibleLine(lang.Names(o.Unlinks))})
+	}
+	if o.Disputed {
+		text += " " + lang.Tr(phrase.OfferDisputed)
 	}
 	return text
 }

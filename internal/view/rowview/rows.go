@@ -284,13 +284,19 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	}
 	var names []string
 	more := 0
+	add := func(reader *chat.Person) {
+		if len(names) < named {
+			names = append(names, markup.VisibleLine(reader.Called()))
+		} else {
+			more++
+		}
+	}
+	for i := range m.EarlierReaders {
+		add(&m.EarlierReaders[i])
+	}
 	for i := range l.Room.Readers {
 		if reader := &l.Room.Readers[i]; m.WasReadBy(reader) {
-			if len(names) < named {
-				names = append(names, markup.VisibleLine(reader.Called()))
-			} else {
-				more++
-			}
+			add(&reader.Person)
 		}
 	}
 	if len(names) == 0 {

@@ -10,7 +10,6 @@ import (
 	"tertulia/chat/emoji"
 	"tertulia/internal/clientid"
 	"tertulia/ordering"
-	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -174,7 +173,7 @@ func ModeOf(o chat.Order) (ordering.Mode, error) {
 }
 
 // RulesOf returns the rules that are on in a room.
-func RulesOf(g *dag.Graph) (list []chat.Rule) {
+func RulesOf(g interface{ HasRule(ordering.Rule) bool }) (list []chat.Rule) {
 	for _, r := range slices.Sorted(maps.Keys(Rules)) {
 		if g.HasRule(r) {
 			list = append(list, Rules[r])

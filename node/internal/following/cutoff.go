@@ -2,27 +2,47 @@ package following
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
 
-// IsCutOff reports whether d is a member of a successor of old, and a device that was left behind has removed it from old since
-// its loss. Such a device is still served the entries and the keys of old.
+// IsCutOff reports whether d is a member of a successor of old, and is no member of old only because of a device that was left
+// behind. That device has removed d, or another device of d's owner before d was linked. Such a d is still served the entries
+// and the keys of old.
 func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, d ordering.DeviceKey) bool {
 	v := old.View()
-	keepsDevice := func(id ordering.RoomID) bool {
+	if v.HasLeftBehind(d) {
+		return false
+	}
+	return slices.ContainsFunc(v.Followed, func(id ordering.RoomID) bool {
 		successor := rooms.Room(id)
-		if successor == nil || !successor.View().Member[d] {
+		if successor == nil || !successor.View().Member[d] || successor.View().Bars(d) {
 			return false
 		}
 		offer := v.OfferOf(id, successor.View().Creator())
-		isIncluded := offer != nil && slices.Contains(offer.Kept, d) // somebody who was invited later gets no earlier messages
-		return isIncluded && (d == v.Origin.Device || !v.WasRemovedBefore(d, offer))
-	}
-	return slices.ContainsFunc(v.Followed, keepsDevice) && !v.HasLeftBehind(d) && old.WasRemovedByLeftBehind(ctx, d)
+		if offer == nil {
+			return false
+		}
+		if slices.Contains(offer.Kept, d) {
+			return isRemovedByFinder(ctx, old, d)
+		}
+		// Anybody else who was invited later gets no earlier messages.
+		owner, hasOwner := successor.View().Authors.Owner(d)
+		isRemovedSibling := func(kept ordering.DeviceKey) bool {
+			return v.Authors.IsOwnDevice(kept, owner.Person) && isRemovedByFinder(ctx, old, kept)
+		}
+		return hasOwner && !v.Member[d] && !v.Former(d) && slices.ContainsFunc(offer.Kept, isRemovedSibling)
+	})
+}
+
+// isRemovedByFinder reports whether a device that was left behind has removed d from old since its loss.
+func isRemovedByFinder(ctx context.Context, old *replica.Room, d ordering.DeviceKey) bool {
+	return !old.View().Legacy.HasRemoved(d) && old.WasRemovedByLeftBehind(ctx, d)
 }
 
 // fetchFrom identifies a fetch by the connection and the follower's instance, which is new after a restore.
@@ -31,27 +51,41 @@ type fetchFrom struct {
 	origin  ordering.Origin
 	// hasJoined is set once the follower has written in the successor. Before that, it may not know whom to serve.
 	hasJoined bool
+	entries   uint64 // the size of the old room on this device
 }
 
-// fetchIfCutOff fetches old from each connected follower, once per connection, if that follower or this device is cut off from it.
+// fetchIfCutOff fetches old from each connected follower, if that follower or this device is cut off from it. It does so once per
+// connection, and again when old has grown. A follower that is cut off is also sent the offer, which makes it fetch in turn.
 func (f *Follower) fetchIfCutOff(ctx context.Context, old, successor *replica.Room) {
+	offer := old.View().OfferOf(successor.ID, successor.View().Creator())
 	for _, follower := range successor.View().Order.Replicas {
 		d := follower.Origin.Device
 		at := deviceIn{successor.ID, d}
 		_, hasJoined := successor.View().Authors.Owner(d)
-		fetch := fetchFrom{f.host.Connections.SessionOf(d), follower.Origin, hasJoined}
+		fetch := fetchFrom{f.host.Connections.SessionOf(d), follower.Origin, hasJoined, old.View().Entries}
 		if fetch.session == 0 || f.fetched[at] == fetch {
 			continue
 		}
-		isCutOffHere := old.View().Removed && successor.View().Member[d] && IsCutOff(ctx, f.rooms, old, f.host.Device)
-		if !isCutOffHere && !IsCutOff(ctx, f.rooms, old, d) {
+		isCutOffThere := IsCutOff(ctx, f.rooms, old, d)
+		if !isCutOffThere && !asksFollower(old.View(), successor.View(), d) {
 			continue
 		}
 		f.fetched[at] = fetch
 		f.host.Go(func(ctx context.Context) {
-			if err := old.FetchFromFollower(ctx, d); err != nil {
+			err := old.FetchFromFollower(ctx, d)
+			if isCutOffThere && offer != nil {
+				_, nudgeErr := f.host.Net.Mail(ctx, d, replica.OfferRequest(old.ID, offer))
+				err = errors.Join(err, nudgeErr)
+			}
+			if err != nil {
 				old.Log.Debug("the fetch from a follower ended early", "peer", f.rooms.NameOf(d), "err", err)
 			}
 		})
 	}
+}
+
+// asksFollower reports whether this device takes no part in the exchange of old, and so fetches it from the member d of successor.
+// That member decides what it serves.
+func asksFollower(old, successor *roomview.View, d ordering.DeviceKey) bool {
+	return (old.Removed || !old.Self) && successor.Member[d]
 }

@@ -1,15 +1,18 @@
 // Package following does the work that keeps a successor and the room that it continues together, once this device is in both
-// (docs/protocol/continuing.md#following). It passes the offer on, repeats the removals that the offer has missed, and
-// completes the old room for a member whom a lost computer has removed from it.
+// (docs/protocol/continuing.md#following). It passes the offer on, repeats the removals that the offer has missed, unlinks the
+// user's own lost devices, and completes the old room for a member whom a lost computer has removed from it.
 package following
 
 import (
 	"context"
+	"errors"
 
+	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // deviceIn identifies a device in a successor.
@@ -18,21 +21,33 @@ type deviceIn struct {
 	device    ordering.DeviceKey
 }
 
+// node is the part of the node that manages rooms and linked devices.
+type node interface {
+	// Open persists a new room and starts it. The caller must hold the registry's Entering mutex.
+	Open(context.Context, *storage.Write) (chat.Room, error)
+	IsLinked(ordering.DeviceKey) bool
+	RemoveDevice(ctx context.Context, peerID string) error
+}
+
 // Follower remembers what it has done for each successor. It is not safe for concurrent use.
 type Follower struct {
 	host  *host.Host
 	rooms *registry.Registry
+	node  node
 
+	asked    map[deviceIn]uint64    // the connection on which each device was last asked for a missing old room
 	informed map[deviceIn]uint64    // the connection on which each device was last sent the offer
 	fetched  map[deviceIn]fetchFrom // the last fetch of the old room from each device
 	removed  map[deviceIn]bool      // the attempted removals, so that a decision without effect is not repeated
 }
 
 // New returns a Follower for a node's rooms.
-func New(h *host.Host, rooms *registry.Registry) *Follower {
+func New(h *host.Host, rooms *registry.Registry, n node) *Follower {
 	return &Follower{
 		host:     h,
 		rooms:    rooms,
+		node:     n,
+		asked:    make(map[deviceIn]uint64),
 		informed: make(map[deviceIn]uint64),
 		fetched:  make(map[deviceIn]fetchFrom),
 		removed:  make(map[deviceIn]bool),
@@ -43,5 +58,5 @@ func New(h *host.Host, rooms *registry.Registry) *Follower {
 func (f *Follower) Update(ctx context.Context, old, successor *replica.Room) error {
 	f.passOfferOn(old, successor)
 	f.fetchIfCutOff(ctx, old, successor)
-	return f.repeatRemovals(ctx, old, successor)
+	return errors.Join(f.barMissed(ctx, successor), f.unlinkLost(ctx, old, successor), f.repeatRemovals(ctx, old, successor))
 }

@@ -19,7 +19,7 @@ func (f *Follower) passOfferOn(old, successor *replica.Room) {
 		return
 	}
 	for d, peer := range f.host.Connections.Unaware(successor.ID) {
-		isConcerned := v.Member[d] || slices.Contains(offer.Without, d)
+		isConcerned := v.Member[d] && !v.Bars(d) || slices.Contains(offer.Without, d)
 		at := deviceIn{successor.ID, d}
 		if f.informed[at] == peer.Session || !isConcerned {
 			continue
@@ -37,8 +37,8 @@ func (f *Follower) passOfferOn(old, successor *replica.Room) {
 	}
 }
 
-// ServeOffer stores the offer that d has sent by a [replica.OfferCall]. The reply is always empty, so that a stranger cannot
-// tell whether this node has the room.
+// ServeOffer stores the offer that d has sent by a [replica.OfferCall], and fetches the room from d if this device is cut off
+// from it. The reply is always empty, so that a stranger cannot tell whether this node has the room.
 func ServeOffer(ctx context.Context, rooms *registry.Registry, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
 	r := rooms.Room(req.Room)
 	if r == nil || rooms.Host.Mailbox {
@@ -49,6 +49,15 @@ func ServeOffer(ctx context.Context, rooms *registry.Registry, d ordering.Device
 	}
 	if err := r.TakePassedOffer(ctx, d, req.Data); err != nil && ctx.Err() == nil {
 		r.Log.Warn("could not store an offer to continue the room", "err", err)
+	}
+	isFollower := func(id ordering.RoomID) bool {
+		successor := rooms.Room(id)
+		return successor != nil && asksFollower(r.View(), successor.View(), d)
+	}
+	if slices.ContainsFunc(r.View().Followed, isFollower) {
+		if err := r.FetchFromFollower(ctx, d); err != nil {
+			r.Log.Debug("the fetch from a follower ended early", "peer", rooms.NameOf(d), "err", err)
+		}
 	}
 	return wire.MailReply{}
 }

@@ -11,17 +11,46 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
+	"tertulia/p2p"
 )
+
+// barMissed makes successor bar the members that had been removed from the old room, as soon as this device learns of that.
+func (f *Follower) barMissed(ctx context.Context, successor *replica.Room) error {
+	v := successor.View()
+	if slices.ContainsFunc(f.rooms.MissedByOffer(v), func(d ordering.DeviceKey) bool { return !v.Bars(d) }) {
+		return successor.Retitle(ctx)
+	}
+	return nil
+}
+
+// unlinkLost removes the user's own devices that are left behind. They would otherwise learn of the successor, and link more
+// devices that join it. A device stays if somebody else has invited it to the successor.
+func (f *Follower) unlinkLost(ctx context.Context, old, successor *replica.Room) (errs error) {
+	for d := range old.View().LeftBehind {
+		if !f.node.IsLinked(d) {
+			continue
+		}
+		isInvited, err := replica.Inspect(ctx, successor, func(c *core.Core) bool {
+			isOwn := func(host ordering.DeviceKey) bool { return host == f.host.Device || f.node.IsLinked(host) }
+			return c.Graph().IsMember(d) && !slices.ContainsFunc(c.Graph().HostsOf(d), isOwn)
+		})
+		if err == nil && !isInvited {
+			err = f.node.RemoveDevice(ctx, p2p.PeerIDOf(d))
+		}
+		errs = errors.Join(errs, err)
+	}
+	return errs
+}
 
 // repeatRemovals lets an administrator remove from successor the devices that were removed from old without the knowledge of the
 // offer's author.
 func (f *Follower) repeatRemovals(ctx context.Context, old, successor *replica.Room) (errs error) {
 	before, now := old.View(), successor.View()
 	offer := before.OfferOf(successor.ID, now.Creator())
-	if offer == nil || !now.Room.Admin {
+	if offer == nil || before.Legacy == nil || !now.Room.Admin {
 		return nil
 	}
-	for _, m := range before.Members {
+	for _, m := range before.Legacy.Members {
 		d := m.Device
 		isExempt := d == now.Creator() || d == now.Origin.Device
 		attempt := deviceIn{successor.ID, d}
@@ -45,7 +74,7 @@ func isRemovalDue(ctx context.Context, old, successor *replica.Room, offer *room
 		at, _ := c.Graph().Removal(m.Device)
 		return at
 	})
-	if err != nil || removal == (ordering.Ref{}) || old.View().HasLeftBehind(removal.Origin.Device) {
+	if err != nil || removal == (ordering.Ref{}) {
 		return false, err
 	}
 	isInvitedAgain, err := replica.Inspect(ctx, successor, func(c *core.Core) bool { return c.Graph().EverWent(m.Device) })

@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/earlier"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/storage"
 )
 
@@ -94,6 +95,9 @@ func (c chain) pageAt(ctx context.Context, depth int, q chat.PageQuery) (chat.Pa
 // show adapts a message of the room at a depth for the newest room.
 func (c chain) show(m *chat.Message, depth int) {
 	if depth > 0 {
+		if m.Mine && m.Kind.Said() {
+			m.EarlierReaders = roomview.ReadersOf(c.rooms[depth].View(), *m)
+		}
 		earlier.Show(m, c.rooms[0].ID.String(), depth)
 		m.Room = c.rooms[0].View().Meta.Name
 	}

@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/storage"
 )
@@ -21,6 +23,10 @@ func (h *History) Confirmations(ctx context.Context, ref, username, id string) (
 	r, err := h.rooms.Find(ctx, ref)
 	if err != nil {
 		return nil, err
+	}
+	if earlier.Is(id) {
+		holder, idThere := earlier.Locate(ref, id)
+		return h.earlierConfirmations(ctx, r, holder, username, idThere)
 	}
 	if id != "" {
 		row, err := h.Row(ctx, r, id)
@@ -49,7 +55,26 @@ func (h *History) Confirmations(ctx context.Context, ref, username, id string) (
 			list = append(list, confirmationOf(r.View(), m))
 		}
 	}
+	if old := h.rooms.Predecessor(r.ID); old != nil && len(list) < confirmedMost {
+		before, _ := h.earlierConfirmations(ctx, r, old.ID.String(), username, "") // none if the person has not written there
+		list = append(before, list...)
+	}
 	return list[max(0, len(list)-confirmedMost):], nil
+}
+
+// earlierConfirmations is like Confirmations in the room holder, whose messages successor shows.
+func (h *History) earlierConfirmations(
+	ctx context.Context,
+	successor *replica.Room,
+	holder, username, id string,
+) ([]chat.Confirmation, error) {
+	list, err := h.Confirmations(ctx, holder, username, id)
+	for i := range list {
+		if !earlier.Is(list[i].Message.ID) {
+			h.ShowIn(successor, &list[i].Message)
+		}
+	}
+	return list, err
 }
 
 // confirmationOf lists the readers of any version of m. A read receipt can arrive through others, and does not say whether its

@@ -67,12 +67,13 @@ func ForgetClonedIdentity(ctx context.Context, dir string, s *storage.Store) (bo
 func isUnusedClone(ctx context.Context, s *storage.Store) (bool, error) {
 	machine, machineErr := s.Get(ctx, SettingMachine)
 	hostname, hostnameErr := s.Get(ctx, settingHostname)
-	if err := errors.Join(machineErr, hostnameErr); err != nil || machine == nil {
+	hardware, hardwareErr := s.Get(ctx, settingHardware)
+	if err := errors.Join(machineErr, hostnameErr, hardwareErr); err != nil || machine == nil {
 		return false, err
 	}
 	// Cloning a Linux disk often keeps its machine ID, but the clones get names of their own.
 	isRenamed := runtime.GOOS == "linux" && hostname != nil && string(hostname) != hostnameID()
-	if isThisMachine(string(machine)) && !isRenamed {
+	if isThisMachine(string(machine)) && !isRenamed && !isOtherHardware(string(hardware), hardwareID()) {
 		return false, nil
 	}
 	rooms, roomsErr := s.Rooms(ctx)

@@ -74,6 +74,7 @@ func loadIdentity(ctx context.Context, dir, wantID string, s *storage.Store) (id
 		id.Moved = !isThisMachine(string(machine))
 	}
 	noteID(ctx, s, settingHostname, hostnameID())
+	noteID(ctx, s, settingHardware, hardwareID())
 	if !id.Moved { // otherwise the machine ID is stored together with a new instance
 		noteID(ctx, s, SettingMachine, MachineID())
 	}

@@ -119,6 +119,7 @@ const SettingTimerClock = "timer-clock"
 
 // Settings by which a node notices that its directory was copied, besides SettingMachine.
 const (
+	settingHardware    = "hardware"     // the result of hardwareID at the last start
 	settingHostname    = "hostname"     // a hash of the hostname at the last start
 	settingOwnMachines = "own-machines" // an ownMachines as JSON
 )

@@ -11,9 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/async/longlock"
-	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
-	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -183,26 +181,13 @@ func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, req RoomToKeep, 
 	return err
 }
 
-// founding checks a genesis, and returns the first write of its room.
+// founding is like [replica.Founding], with an error for the caller.
 func founding(id ordering.RoomID, genesis []byte) (*storage.Write, error) {
-	run, err := ordering.DecodeRun(genesis)
-	if err == nil {
-		_, err = ordering.VerifyRun(run)
-	}
+	w, err := replica.Founding(id, genesis)
 	if err != nil {
 		return nil, Malformed
 	}
-	first := run.First()
-	g, err := ordering.DecodeGenesis(first.Body)
-	if err != nil || len(run.Entries) != 1 {
-		return nil, Malformed
-	}
-	startsHistory := first.Seq == 1 && first.TS == 1 && len(first.Deps) == 0
-	if first.Kind != ordering.KindGenesis || !startsHistory || entrytext.RoomOf(first) != id {
-		return nil, Malformed
-	}
-	meta := storage.Room{ID: id, Name: naming.OfRoom(g.Name, id), State: string(chat.Joined), Mode: g.Mode}
-	return &storage.Write{Room: id, Meta: &meta, Entries: []storage.Entry{{Entry: first, Run: 1, Sig: run.Sig}}}, nil
+	return w, nil
 }
 
 // add registers a room, or returns the reason why the mailbox has no capacity for it.

@@ -9,6 +9,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 )
 
 // Predecessors returns the rooms that r continues on this node, newest first. Rooms that the user has left are omitted.
@@ -37,6 +38,27 @@ func (g *Registry) IsOffered(successor ordering.RoomID) bool {
 	return slices.ContainsFunc(g.All(), func(r *replica.Room) bool {
 		return r.View().OfferOf(successor, ordering.DeviceKey{}) != nil
 	})
+}
+
+// MissedByOffer returns the other members of a successor that its offer has included, although they had been removed from the
+// room that it continues. A member that was removed from the successor and invited again does not count.
+func (g *Registry) MissedByOffer(successor *roomview.View) (devices []ordering.DeviceKey) {
+	predecessor := g.Predecessor(successor.Meta.ID)
+	if predecessor == nil {
+		return nil
+	}
+	old := predecessor.View()
+	offer := old.OfferOf(successor.Meta.ID, successor.Creator())
+	if offer == nil {
+		return nil
+	}
+	for _, d := range offer.Kept {
+		isExempt := d == offer.By || d == g.Host.Device || slices.Contains(successor.RemovalIDs, dag.RemovalID{Device: d})
+		if successor.Member[d] && !isExempt && old.Legacy.HasRemoved(d) {
+			devices = append(devices, d)
+		}
+	}
+	return devices
 }
 
 // findPredecessor returns the room with the id or id prefix ref that a readable room continues, or nil.

@@ -53,6 +53,8 @@ type siblings interface {
 	RenewOthers(but *Room)
 	// IsOffered reports whether a member of another room has offered a room as its successor.
 	IsOffered(ordering.RoomID) bool
+	// MissedByOffer returns the members of a successor that had been removed from the room that it continues.
+	MissedByOffer(successor *roomview.View) []ordering.DeviceKey
 	// RoomCount returns the number of the node's rooms.
 	RoomCount() int
 	// NameOf returns a device's node id.

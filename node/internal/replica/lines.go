@@ -102,7 +102,7 @@ func (ls *lines) load(ctx context.Context) error {
 	if err := ls.loadMerges(ctx); err != nil {
 		return err
 	}
-	if err := errors.Join(ls.loadProfile(ctx), ls.loadOffers(ctx), ls.loadFollowed(ctx)); err != nil {
+	if err := errors.Join(ls.loadProfile(ctx), ls.loadFollowed(ctx), ls.loadOffers(ctx)); err != nil {
 		return err
 	}
 	known, err := ls.Host.Store.Authors(ctx, ls.ID)

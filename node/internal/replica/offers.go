@@ -24,8 +24,8 @@ func changesOffers(w *storage.Write) bool {
 	return len(w.Opened) > 0 || w.Install != nil || slices.ContainsFunc(w.Entries, isOffer)
 }
 
-// loadOffers reads each device's newest offer. It reads the stored lines, so that it also finds those that an earlier
-// version has received.
+// loadOffers reads each device's newest offer, and those that the user has followed. It reads the stored lines, so that it
+// also finds those that an earlier version has received.
 func (ls *lines) loadOffers(ctx context.Context) error {
 	rows, err := ls.Host.Store.LastQuietLines(ctx, ls.ID, clientid.Offer.ID(""))
 	if err != nil {
@@ -60,9 +60,14 @@ func (ls *lines) loadOffers(ctx context.Context) error {
 	slices.Reverse(offers)
 	passedOn, err := ls.passedOffers(ctx)
 	for _, o := range passedOn {
-		if o.WallMS > newestMS[o.By] {
-			isOlder := func(other roomview.Offer) bool { return other.By == o.By }
+		isFollowed := func(o *roomview.Offer) bool { return slices.Contains(ls.followed, o.Successor) }
+		isOlder := func(other roomview.Offer) bool { return other.By == o.By && !isFollowed(&other) }
+		switch {
+		case slices.ContainsFunc(offers, func(other roomview.Offer) bool { return other.Text == o.Text }):
+		case o.WallMS > newestMS[o.By]:
 			offers = append(slices.DeleteFunc(offers, isOlder), o)
+		case isFollowed(&o):
+			offers = append(offers, o)
 		}
 	}
 	if len(offers)+len(ls.offers) > 0 {
@@ -111,10 +116,18 @@ func (r *Room) SetFollowed(ctx context.Context, successor ordering.RoomID, follo
 		for _, id := range followed {
 			stored = append(stored, id[:]...)
 		}
-		if err := r.Host.Store.Put(ctx, r.lines.followedKey(), stored); err != nil {
+		// The copy keeps the lost devices barred if the author withdraws or replaces the offer.
+		var copied []byte
+		if o := r.View().OfferOf(successor, ordering.DeviceKey{}); follows && o != nil {
+			copied = slices.Concat(o.Via[:], o.By[:], []byte(o.Text))
+		}
+		put := map[string][]byte{r.lines.followedKey(): stored, r.lines.passedOffersPrefix() + "to/" + successor.String(): copied}
+		if err := r.Host.Store.Commit(ctx, &storage.Write{Put: put}); err != nil {
 			return err
 		}
 		r.lines.setFollowed(followed)
+		r.lines.reloadOffers(ctx)
+		r.lines.shownMembersVersion = -1
 		defer r.Host.Notify(chat.Changes{All: true})
 		defer r.Siblings.MembersChanged()
 		return r.views.ShowTitles()

@@ -60,7 +60,8 @@ func parsePassedOffer(stored []byte, room ordering.RoomID) (roomview.Offer, bool
 
 func (ls *lines) passedOffersPrefix() string { return host.SettingPassedOffer + ls.ID.String() + "/" }
 
-// passedOffers returns the offers that followers have passed on, one for each follower, oldest first.
+// passedOffers returns the offers that followers have passed on, one for each follower, and the copies of the followed
+// offers, oldest first.
 func (ls *lines) passedOffers(ctx context.Context) (offers []roomview.Offer, err error) {
 	stored, err := ls.Host.Store.Settings(ctx, ls.passedOffersPrefix())
 	for _, key := range slices.Sorted(maps.Keys(stored)) {

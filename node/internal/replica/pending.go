@@ -143,15 +143,40 @@ func (w *pendingChanges) name(ctx context.Context) (string, error) {
 	if w.state.pair != (ordering.Pair{}) { // each side of a private room has its own name for it
 		return w.state.meta.Name, nil
 	}
-	renames, err := w.linesOf(ctx, roomName)
-	if err != nil || len(renames) == 0 {
+	renames, err := w.validRenames(ctx)
+	if err != nil {
 		return w.first, err
 	}
-	overruled := w.state.core.Graph().Overruled()
-	renames = slices.DeleteFunc(renames, func(row storage.Row) bool { return slices.Contains(overruled, row.ID) })
-	w.renames = make([]ordering.EntryID, len(renames))
+	w.renames = nil
 	for i := range renames {
-		w.renames[i] = renames[i].ID
+		w.renames = append(w.renames, renames[i].ID)
+	}
+	return w.latestName(ctx, renames)
+}
+
+// nameWithout is like name for a group, but ignores some renames.
+func (w *pendingChanges) nameWithout(ctx context.Context, ignores func(*storage.Row) bool) (string, error) {
+	renames, err := w.validRenames(ctx)
+	if err != nil {
+		return w.first, err
+	}
+	return w.latestName(ctx, slices.DeleteFunc(renames, func(row storage.Row) bool { return ignores(&row) }))
+}
+
+// validRenames returns the renames that are not overruled.
+func (w *pendingChanges) validRenames(ctx context.Context) ([]storage.Row, error) {
+	renames, err := w.linesOf(ctx, roomName)
+	if len(renames) == 0 {
+		return nil, err
+	}
+	overruled := w.state.core.Graph().Overruled()
+	return slices.DeleteFunc(renames, func(row storage.Row) bool { return slices.Contains(overruled, row.ID) }), err
+}
+
+// latestName returns the name that the latest of some renames gives, or else the first name.
+func (w *pendingChanges) latestName(ctx context.Context, renames []storage.Row) (string, error) {
+	if len(renames) == 0 {
+		return w.first, nil
 	}
 	latest, err := w.store.Latest(ctx, w.ID, renames)
 	if latest == nil {
@@ -169,6 +194,7 @@ func (r *Room) settleName(ctx context.Context) {
 	}
 	if err == nil && name != "" && name != r.meta.Name {
 		r.meta.Name = name
+		r.lines.shownMembersVersion = -1 // for View.Legacy
 		err = r.Host.Store.Commit(ctx, &storage.Write{Room: r.ID, Meta: new(r.meta)})
 	}
 	if err != nil {

@@ -24,6 +24,8 @@ type profileField struct {
 	winner ordering.Hash      // zero if no line counts
 	text   string             // the winner's text
 	void   []ordering.EntryID // the lines that were passed over, because their authors were no administrators
+
+	ignores func(*storage.Row) bool // selects further lines to pass over; may be nil
 }
 
 // maxVoidLines is how many void lines of one origin are passed over in search of a line that counts.
@@ -62,14 +64,23 @@ func (ls *lines) loadProfile(ctx context.Context) (err error) {
 }
 
 // profile returns the room's profile. The result depends on who is an administrator, so call it whenever members change.
-func (ls *lines) profile() (p roomview.Profile) {
+func (ls *lines) profile() roomview.Profile { return ls.profileOf(&ls.description, &ls.picture) }
+
+// profileWithout is like profile, but ignores some lines.
+func (ls *lines) profileWithout(ignores func(*storage.Row) bool) roomview.Profile {
+	description, portrait := ls.description, ls.picture
+	description.ignores, portrait.ignores = ignores, ignores
+	return ls.profileOf(&description, &portrait)
+}
+
+func (ls *lines) profileOf(descriptionField, pictureField *profileField) (p roomview.Profile) {
 	if ls.state.pair != (ordering.Pair{}) {
 		return p
 	}
-	description := []rune(ls.current(&ls.description))
+	description := []rune(ls.current(descriptionField))
 	p.Description = string(description[:min(len(description), chat.MaxDescriptionRunes)])
-	if jpeg, err := base64.StdEncoding.DecodeString(ls.current(&ls.picture)); err == nil && picture.IsPortrait(jpeg) {
-		p.Picture, p.PictureVersion = jpeg, int64(binary.BigEndian.Uint32(ls.picture.winner[:]))
+	if jpeg, err := base64.StdEncoding.DecodeString(ls.current(pictureField)); err == nil && picture.IsPortrait(jpeg) {
+		p.Picture, p.PictureVersion = jpeg, int64(binary.BigEndian.Uint32(pictureField.winner[:]))
 	}
 	return p
 }
@@ -104,7 +115,8 @@ func (ls *lines) current(f *profileField) string {
 // that it passes over to f.void.
 func (ls *lines) lastAuthorized(f *profileField, row *storage.Row) *storage.Row {
 	for range maxVoidLines {
-		if ls.state.core.Graph().ByAdministrator(ordering.Ref{EntryID: row.ID, Hash: row.Hash}) {
+		isIgnored := f.ignores != nil && f.ignores(row)
+		if !isIgnored && ls.state.core.Graph().ByAdministrator(ordering.Ref{EntryID: row.ID, Hash: row.Hash}) {
 			return row
 		}
 		f.void = append(f.void, row.ID)

@@ -152,6 +152,7 @@ func (r *Room) buildComponents() {
 		Host:       r.Host,
 		People:     r.People,
 		Log:        r.Log,
+		View:       r.View,
 		state:      r.shared,
 		introduced: make(map[ordering.DeviceKey]uint64),
 		expelled:   make(map[ordering.DeviceKey]uint64),

@@ -9,6 +9,7 @@ import (
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 )
@@ -37,6 +38,7 @@ type strangers struct {
 	Host   *host.Host
 	People *people.People
 	Log    *slog.Logger
+	View   func() *roomview.View
 	state  *shared
 
 	onRemovedPeer func(d ordering.DeviceKey, removal ordering.Ref) // called once per connection of a removed device
@@ -167,12 +169,13 @@ func (r *Room) mayBeIntroduction(run ordering.Run) bool {
 
 // voucher identifies the entry that admitted or appointed a device, and the entry's author.
 type voucher struct {
-	by ordering.DeviceKey
-	at ordering.Ref
+	by     ordering.DeviceKey
+	at     ordering.Ref
+	wallMS int64
 }
 
 func voucherOf(v ordering.Verified) voucher {
-	return voucher{by: v.Run().Origin().Device, at: v.Run().First().Ref()}
+	return voucher{by: v.Run().Origin().Device, at: v.Run().First().Ref(), wallMS: v.Run().First().WallMS}
 }
 
 // vouch provisionally accepts device on the evidence of v, and reports whether it did.
@@ -208,7 +211,7 @@ func (s *strangers) isNewAdmission(d ordering.DeviceKey, v voucher) bool {
 	if _, removed := g.Removal(d); removed && !s.isAdmin(v.by) {
 		return false
 	}
-	if g.Keeps(d) || g.HoldsRef(v.at) {
+	if g.Keeps(d) || g.HoldsRef(v.at) || s.View().IsDisowned(v.by, v.wallMS) {
 		return false
 	}
 	return g.IsMember(v.by) || s.HasVoucher(v.by)

@@ -329,6 +329,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.RemovalIDs = g.RemovalIDs()
 	v.RepeatedUnlinkings = g.RepeatedUnlinkings()
 	v.Missed = vs.missedDevices(v)
+	vs.addMissedByOffer(v)
 	vs.addMissedDepartures(v)
 	v.LostInvite = vs.lostInvite(v)
 	v.Rules = entrytext.RulesOf(g)
@@ -342,7 +343,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.AskLapsed = g.RuleLapsed(ordering.Ask)
 	v.Profile = vs.lines.profile()
 	v.Offers, v.Followed = vs.lines.offers, vs.lines.followed
-	v.LeftBehind = v.FindLeftBehind()
+	vs.fillLeftBehind(v)
 	v.Overruled = slices.Concat(g.Overruled(), g.LostAppointments(), vs.lines.description.void, vs.lines.picture.void)
 	vs.presence.Schedule(vs.Host.Now()) // send the known receipts to new members
 }
@@ -390,6 +391,8 @@ func copyMembers(v, old *roomview.View) {
 	v.Offers = old.Offers
 	v.Followed = old.Followed
 	v.LeftBehind = old.LeftBehind
+	v.GuestsOfLost = old.GuestsOfLost
+	v.Legacy = old.Legacy
 }
 
 // fillReceipts fills in delivery status and read receipts, recomputing them only if they changed.

@@ -18,6 +18,7 @@ type Offer struct {
 	Kept      []ordering.DeviceKey // the devices that the author has admitted to the successor
 	WallMS    int64                // when the offer was made
 	LostMS    int64                // since when others may have the devices in Without; at most WallMS
+	Settings  [8]byte              // Legacy.Digest as the author knew it
 
 	By      ordering.DeviceKey // the author
 	Via     ordering.DeviceKey // the follower that has passed the offer on, or zero if the room has its line
@@ -32,6 +33,7 @@ func (o *Offer) Sign(key ed25519.PrivateKey, room ordering.RoomID) string {
 	out.U64(uint64(o.WallMS))
 	out.U64(uint64(o.LostMS))
 	out.Raw(o.Successor[:])
+	out.Raw(o.Settings[:])
 	out.U16(uint16(len(o.Without)))
 	for _, d := range slices.Concat(o.Without, o.Kept) {
 		out.Raw(d[:])
@@ -59,6 +61,7 @@ func ParseOffer(text string, author ordering.DeviceKey, room ordering.RoomID) (O
 	o := Offer{By: author, Text: text, WallMS: int64(in.U64())}
 	o.LostMS = min(int64(in.U64()), o.WallMS)
 	in.Fill(o.Successor[:])
+	in.Fill(o.Settings[:])
 	without := int(in.U16())
 	var devices []ordering.DeviceKey
 	for len(in.B) > 0 && in.Err == nil {
@@ -108,39 +111,21 @@ func (v *View) Creator() ordering.DeviceKey {
 	return ordering.DeviceKey{}
 }
 
-// FindLeftBehind returns the value of [View.LeftBehind].
-func (v *View) FindLeftBehind() map[ordering.DeviceKey]bool {
-	var leftBehind map[ordering.DeviceKey]bool
-	for _, successor := range v.Followed {
-		o := v.OfferOf(successor, ordering.DeviceKey{})
-		if o == nil {
-			continue
-		}
-		if leftBehind == nil {
-			leftBehind = make(map[ordering.DeviceKey]bool)
-		}
-		for _, d := range o.Without {
-			leftBehind[d] = true
-		}
-	}
-	return leftBehind
-}
-
-// HasLeftBehind reports whether the user has followed an offer that leaves d behind.
+// HasLeftBehind reports whether the user has followed an offer that leaves d behind, or the device
+// through which d has come in since the loss.
 func (v *View) HasLeftBehind(d ordering.DeviceKey) bool { return v.LeftBehind[d] }
 
 // IsDisowned reports whether an offer that the user has followed disowns what d wrote at wallMS. The device may be stolen, so
 // such a line must not change the messages and cards that the successor shows.
 func (v *View) IsDisowned(d ordering.DeviceKey, wallMS int64) bool {
-	return slices.ContainsFunc(v.Offers, func(o Offer) bool {
-		return slices.Contains(v.Followed, o.Successor) && o.Disowns(d, wallMS)
-	})
+	disowns := func(o Offer) bool { return slices.Contains(v.Followed, o.Successor) && o.Disowns(d, wallMS) }
+	return slices.Contains(v.GuestsOfLost, d) || slices.ContainsFunc(v.Offers, disowns)
 }
 
-// MayBeDisowned reports whether an offer that the user can still follow disowns a line.
+// MayBeDisowned reports whether an offer that the user may still follow, if only after an invite, disowns a line.
 func (v *View) MayBeDisowned(line *storage.Row) bool {
 	return !v.IsContinued() && slices.ContainsFunc(v.Offers, func(o Offer) bool {
-		return slices.Contains(o.Kept, v.Origin.Device) && o.Disowns(line.ID.Origin.Device, line.WallMS)
+		return !slices.Contains(o.Without, v.Origin.Device) && o.Disowns(line.ID.Origin.Device, line.WallMS)
 	})
 }
 
@@ -161,7 +146,9 @@ func (v *View) OpenOffers() (open []chat.Offer) {
 			Relayed:   by != o.By,
 			LeftOut:   v.computersMissingFrom(o.Kept),
 			Included:  slices.Contains(o.Kept, v.Origin.Device),
-			Removed:   v.removedBefore(o),
+			Removed:   v.removedSinceLoss(o),
+			Unlinks:   v.ownComputersAmong(o.Without),
+			Disputed:  v.isDisputed(o),
 			LostSince: o.lostSince(),
 		})
 	}
@@ -176,21 +163,29 @@ func (o *Offer) lostSince() time.Time {
 	return time.UnixMilli(o.LostMS).UTC()
 }
 
-// WasRemovedBefore reports whether an administrator's removal of d is dated before the loss that an offer states. The offer's
-// author may have missed that removal.
-func (v *View) WasRemovedBefore(d ordering.DeviceKey, o *Offer) bool {
-	removedAtMS, isRemoved := v.RemovedAtMS[d]
-	return isRemoved && removedAtMS <= o.LostMS
-}
-
-// removedBefore names the other devices that an offer includes, although they were removed before the loss.
-func (v *View) removedBefore(o *Offer) (names []string) {
+// removedSinceLoss names the other devices that an offer includes, although they were removed between the loss and the offer.
+func (v *View) removedSinceLoss(o *Offer) (names []string) {
 	for _, d := range o.Kept {
-		if d != v.Origin.Device && v.WasRemovedBefore(d, o) {
+		if removedAtMS := v.RemovedAtMS[d]; d != v.Origin.Device && removedAtMS > o.LostMS && removedAtMS < o.WallMS {
 			names = append(names, v.ComputerOf(d))
 		}
 	}
 	return names
+}
+
+// ownComputersAmong names the user's other members among some devices.
+func (v *View) ownComputersAmong(devices []ordering.DeviceKey) (names []string) {
+	for _, d := range devices {
+		if v.Member[d] && v.HasSameOwner(d) {
+			names = append(names, v.Names[d])
+		}
+	}
+	return names
+}
+
+// isDisputed reports whether another offer leaves the author of o behind.
+func (v *View) isDisputed(o *Offer) bool {
+	return slices.ContainsFunc(v.Offers, func(other Offer) bool { return slices.Contains(other.Without, o.By) })
 }
 
 // computersMissingFrom names the members that are not among the given devices.

@@ -97,7 +97,8 @@ type View struct {
 	// was removed (see Missed). The value is the Lamport timestamp of the line that says so.
 	Departures map[ordering.DeviceKey]uint64
 	// Missed has the devices that are still members, although an administrator who did not know them has removed their
-	// owner. The value is that administrator's device.
+	// owner. The value is that administrator's device. It is zero for a device that had been removed from the room that this one
+	// continues.
 	Missed map[ordering.DeviceKey]ordering.DeviceKey
 	// LostInvite is this device's newest invite, if it was made after a person's removal and has ended with the removal of
 	// another device of that person. Otherwise it is nil.
@@ -129,8 +130,12 @@ type View struct {
 	// UnlinkedAtMS has the former members that their owners have removed, with the date of that removal.
 	UnlinkedAtMS map[ordering.DeviceKey]int64
 	RemovedAtMS  map[ordering.DeviceKey]int64 // the same for the devices that an administrator has removed
-	// LeftBehind has the devices that those successors leave behind.
+	// LeftBehind has the devices that those successors leave behind, and GuestsOfLost.
 	LeftBehind map[ordering.DeviceKey]bool
+	// GuestsOfLost has the devices in Legacy.Guests, except for this one and those that a followed offer includes.
+	GuestsOfLost []ordering.DeviceKey
+	// Legacy is the room without what the followed offers disown. It is nil unless the room is continued.
+	Legacy *Legacy
 
 	// SaidGone has the members that say that they have left, withdrawn or were removed, while the graph lacks that entry. They
 	// receive nothing, and are not shown as online.

@@ -1,0 +1,54 @@
+package roomview
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+)
+
+// Legacy is what a successor takes over from a room: its members and settings, without the changes that an offer disowns.
+type Legacy struct {
+	Members   []dag.Member
+	Guests    []ordering.DeviceKey // the devices that have come in through a lost one since its loss
+	Mailboxes []dag.Mailbox
+	Settlers  []ordering.DeviceKey
+	Name      string
+	Profile   Profile
+	Rules     []chat.Rule
+	Timer     time.Duration
+}
+
+// Digest identifies the settings, and which of the given devices are administrators.
+func (l *Legacy) Digest(devices []ordering.DeviceKey) [8]byte {
+	var admins []ordering.DeviceKey
+	for _, d := range devices {
+		if m, _ := l.Member(d); m.Admin > 0 {
+			admins = append(admins, d)
+		}
+	}
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %x %q %d %x", l.Name, l.Profile.Description, l.Profile.Picture, l.Rules, l.Timer, admins))
+	return [8]byte(sum[:])
+}
+
+// Member returns a member or former member. l may be nil.
+func (l *Legacy) Member(d ordering.DeviceKey) (_ dag.Member, isKnown bool) {
+	if l == nil {
+		return dag.Member{}, false
+	}
+	i := slices.IndexFunc(l.Members, func(m dag.Member) bool { return m.Device == d })
+	if i < 0 {
+		return dag.Member{}, false
+	}
+	return l.Members[i], true
+}
+
+// HasRemoved reports whether an administrator has removed d, and no offer disowns that. l may be nil.
+func (l *Legacy) HasRemoved(d ordering.DeviceKey) bool {
+	m, _ := l.Member(d)
+	return m.Removed && !m.Unlinked
+}
