@@ -236,9 +236,9 @@ storm: bin/tertulia-headless ## N (50) schedules of faults for five real nodes, 
 	@.ci/storm $(N) $(SEED) '$(FAULTS)' $(JOBS)
 
 homes: N = 20
-homes: bin/tertulia-headless ## N (20) joins for each pair of kinds of home, JOBS (24) at once; PAIRS='plain-double|upnp-' for some; LOG=debug; as root
+homes: bin/tertulia-headless ## N (20) joins for each pair of kinds of home, JOBS (24) at once; PAIRS='plain-double|upnp-' for some; SILENT (58) percent of the DHT's contacts; LOG=debug; as root
 	@.ci/packages test
-	$(HOMES) -run '^TestMeasureHomes$$' -homes $(N) -pairs '$(PAIRS)' $(if $(JOBS),-jobs $(JOBS)) | $(BRIEF)
+	$(HOMES) -run '^TestMeasureHomes$$' -homes $(N) -pairs '$(PAIRS)' $(if $(JOBS),-jobs $(JOBS)) $(if $(SILENT),-silent $(SILENT)) | $(BRIEF)
 
 fuzz: ## every fuzz target for FUZZTIME (30s)
 	@.ci/fuzz $(FUZZTIME)
@@ -294,7 +294,7 @@ classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle nod
 absent: N = 20
 absent: bin/tertulia-headless ## the traffic of looking for N (20) absent devices in ROOMS (200) rooms, over M (60) minutes; as root
 	@.ci/packages test
-	$(HOMES) -run '^TestMeasureAbsentMembers$$' -absent $(N) -rooms $(or $(ROOMS),200) $(if $(M),-minutes $(M))
+	$(HOMES) -run '^TestMeasureAbsentMembers$$' -absent $(N) -rooms $(or $(ROOMS),200) $(if $(M),-minutes $(M)) $(if $(SILENT),-silent $(SILENT))
 
 mailbox: N = 20
 mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (10) costs at rest, and how fast it hands on a history

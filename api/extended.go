@@ -80,3 +80,25 @@ func (s extendedService) ConfirmLink(
 	err := s.node.ConfirmLink(ctx, schema.ChatLinkCandidate(req.Msg.GetCandidate()))
 	return connect.NewResponse(&pb.ConfirmLinkResponse{}), err
 }
+
+func (s extendedService) KeepGoing(
+	ctx context.Context,
+	req *connect.Request[pb.KeepGoingRequest],
+) (*connect.Response[pb.KeepGoingResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrTooOld
+	}
+	k, err := s.node.KeepGoing(ctx, chat.KeepOptions{Room: req.Msg.GetRoom(), On: req.Msg.GetOn(), Settle: req.Msg.GetSettle()})
+	return connect.NewResponse(&pb.KeepGoingResponse{Keeping: schema.Keeping(&k)}), err
+}
+
+func (s extendedService) GetKeeping(
+	ctx context.Context,
+	req *connect.Request[pb.GetKeepingRequest],
+) (*connect.Response[pb.GetKeepingResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrTooOld
+	}
+	k, err := s.node.Keeping(ctx, req.Msg.GetRoom())
+	return connect.NewResponse(&pb.GetKeepingResponse{Keeping: schema.Keeping(&k)}), err
+}

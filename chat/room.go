@@ -48,6 +48,8 @@ type Room struct {
 	LoneAdmin bool
 	// OnlyCopy reports that this computer is the only one in a group. Phones and mailboxes cannot replace it.
 	OnlyCopy bool
+	// KeptHere reports that this computer is a keeper of the group; see KeepOptions.
+	KeptHere bool
 	// UndeliveredFiles counts the files of the last 30 days that were sent from this node, also by
 	// its phones, and that no other member and no mailbox has.
 	UndeliveredFiles int

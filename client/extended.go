@@ -49,3 +49,15 @@ func (c *Client) ConfirmLink(ctx context.Context, candidate chat.LinkCandidate) 
 	_, err := call(ctx, c.extended.ConfirmLink, &pb.ConfirmLinkRequest{Candidate: schema.LinkCandidate(candidate)})
 	return orTooOld(err, schema.ErrTooOld)
 }
+
+// KeepGoing makes the node a keeper of a group, or ends that.
+func (c *Client) KeepGoing(ctx context.Context, o chat.KeepOptions) (chat.Keeping, error) {
+	reply, err := call(ctx, c.extended.KeepGoing, &pb.KeepGoingRequest{Room: o.Room, On: o.On, Settle: o.Settle})
+	return schema.ChatKeeping(reply.GetKeeping()), orTooOld(err, schema.ErrTooOld)
+}
+
+// Keeping reports what the node and others do to keep a group going.
+func (c *Client) Keeping(ctx context.Context, room string) (chat.Keeping, error) {
+	reply, err := call(ctx, c.extended.GetKeeping, &pb.GetKeepingRequest{Room: room})
+	return schema.ChatKeeping(reply.GetKeeping()), orTooOld(err, schema.ErrTooOld)
+}

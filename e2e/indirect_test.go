@@ -121,3 +121,27 @@ func (h *home) serveConnect(w http.ResponseWriter, r *http.Request) {
 	go io.Copy(client, target)
 	io.Copy(target, buffered)
 }
+
+func TestKeeperAtAnOrdinaryHomeHoldsDirectMessagesOfPeopleWhoAreNeverOnlineTogether(t *testing.T) {
+	t.Parallel()
+	ana, ben := friendsAtHome(t, plainHome, plainHome)
+	cleo := ana.world.home("cleo", randomHome)
+	cleo.upWithDHT("--join", ana.invite())
+	cleo.joined()
+	cleo.talksWith(ben, "hello")
+	if told := ana.command("rooms", "keep-going", "lobby", "on", "--settle"); !strings.Contains(told, "Other homes can reach it") {
+		t.Errorf("the keeper reads:\n%s", told)
+	}
+	stopOvernight(cleo)
+
+	ben.command("rooms", "direct", cleo.name, "--username", ben.name)
+	chatting := ben.attach(ben.name, "--room", cleo.name)
+	io.WriteString(chatting.stdin, "a surprise for Ana\n")
+	ben.untilRoom(cleo.name, "the keeper has the message", func(r chat.Room) bool { return r.Last != nil && r.Last.Mailed })
+	stopOvernight(ben, ana)
+	ana.upWithDHT()
+	cleo.upWithDHT()
+	cleo.untilRoom(ben.name, "the request is here", func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitRequest })
+	cleo.command("rooms", "accept", ben.name)
+	cleo.has(ben.name, "a surprise for Ana")
+}

@@ -24,7 +24,7 @@ func TestMeasureAbsentMembers(t *testing.T) {
 	if *roomsMeasured < *absentDevices || *absentMinutes < 1 {
 		t.Fatal("the measurement needs at least one minute, and one room for each device")
 	}
-	w := newInternet(t).withDHT(largeDHT)
+	w := newInternet(t).withPublicDHT(*silentContacts)
 	ana := w.home("ana", plainHome)
 	ana.upWithDHT()
 	for _, friend := range ana.makeFriends(*absentDevices, *roomsMeasured) {
@@ -44,8 +44,8 @@ func TestMeasureAbsentMembers(t *testing.T) {
 	ana.command("status") // fails if the node has ended
 	half := *absentMinutes / 2
 	dailyDHT, dailyDials := megabytesPerDay(dht[half:]), megabytesPerDay(dials[half:])
-	fmt.Printf("\n%d absent devices in %d rooms, after minute %d: %.1f MB a day (DHT of %d nodes %.1f, dials %.1f)\n",
-		*absentDevices, *roomsMeasured, half, dailyDHT+dailyDials, largeDHT, dailyDHT, dailyDials)
+	fmt.Printf("\n%d absent devices in %d rooms, after minute %d: %.1f MB a day (DHT with %d%% silent contacts %.1f, dials %.1f)\n",
+		*absentDevices, *roomsMeasured, half, dailyDHT+dailyDials, *silentContacts, dailyDHT, dailyDials)
 }
 
 // megabytesPerDay extrapolates from readings of a byte counter that are a minute apart.

@@ -14,21 +14,24 @@ import (
 )
 
 var (
-	homeRuns  = flag.Int("homes", 0, "measure so many joins for each pair of kinds of home")
-	homePairs = flag.String("pairs", "", "only the pairs that match this expression; a pair is named INVITER-GUEST")
-	homeJobs  = flag.Int("jobs", 24, "how many of these joins run at once")
+	homeRuns       = flag.Int("homes", 0, "measure so many joins for each pair of kinds of home")
+	homePairs      = flag.String("pairs", "", "only the pairs that match this expression; a pair is named INVITER-GUEST")
+	homeJobs       = flag.Int("jobs", 24, "how many of these joins run at once")
+	silentContacts = flag.Int("silent", 58, "the percentage of silent contacts in the DHT of the measurements")
 )
 
 const (
 	trialRuns = 2 // a pair that fails so many first runs is not repeated
-	// largeDHT is the number of nodes that the measurements use. Each sends at most 8 kB a second.
-	largeDHT = 64
 	// runSpacing is the least time between the starts of two runs, which would compete for the processor.
 	runSpacing = 500 * time.Millisecond
 
-	// The targets for homes that can connect directly.
-	targetMedian  = 15 * time.Second
-	targetPercent = 95
+	// The targets for homes that can connect directly. The medians apply up to usualSilence.
+	usualSilence      = 58 // percent of the contacts in the DHT
+	targetMedian      = 15 * time.Second
+	targetSweptMedian = 30 * time.Second
+	targetPercent     = 95
+	// sweptPatience replaces patience if the pair needs a sweep, which may miss and is then repeated.
+	sweptPatience = 3 * time.Minute
 )
 
 // homePair is one cell of the table.
@@ -52,7 +55,7 @@ func TestMeasureHomes(t *testing.T) {
 	}
 	pairs := selectPairs(t)
 	runner := homeRunner{
-		world:  newInternet(t).withDHT(largeDHT),
+		world:  newInternet(t).withPublicDHT(*silentContacts),
 		slots:  make(chan struct{}, max(1, *homeJobs)),
 		starts: time.Tick(runSpacing),
 	}
@@ -121,7 +124,7 @@ func (p *homePair) join(w *internet) {
 	invite := inviter.upWithDHT("--bootstrap").Invite
 	began := time.Now()
 	guest.upWithDHT("--join", invite)
-	joined := holdsWithin(patience, func() bool { return guest.count(isJoined) > 0 })
+	joined := holdsWithin(p.patience(), func() bool { return guest.count(isJoined) > 0 })
 
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -136,13 +139,25 @@ func (p *homePair) join(w *internet) {
 		p.explained++
 	}
 	if !explained || p.inviter.connectsTo(p.guest) {
-		w.t.Logf("%s: not joined within %s. The guest reads:\n%s", w.t.Name(), patience, told)
+		w.t.Logf("%s: not joined within %s. The guest reads:\n%s", w.t.Name(), p.patience(), told)
 	}
 }
 
 func (p *homePair) joinByMailbox(w *internet) {
 	w.meetAtMailbox(w.home("inviter", p.inviter), w.home("guest", p.guest), (*home).upWithDHT)
 	p.byMailbox = true
+}
+
+// needsSweep reports whether the pair connects only by probing the ports of a router that randomises them.
+func (p *homePair) needsSweep() bool {
+	return p.inviter.nat != p.guest.nat && !p.inviter.upnp && !p.guest.upnp && p.inviter.connectsTo(p.guest)
+}
+
+func (p *homePair) patience() time.Duration {
+	if p.needsSweep() {
+		return sweptPatience
+	}
+	return patience
 }
 
 func (p *homePair) median() time.Duration {
@@ -154,7 +169,12 @@ func (p *homePair) meetsTarget() bool {
 	if len(p.joins) == 0 {
 		return !p.inviter.connectsTo(p.guest) && p.byMailbox && p.explained == p.runs
 	}
-	return 100*len(p.joins) >= targetPercent*p.runs && p.median() <= targetMedian
+	wantedMedian := targetMedian
+	if p.needsSweep() {
+		wantedMedian = targetSweptMedian
+	}
+	isFast := p.median() <= wantedMedian || *silentContacts > usualSilence
+	return 100*len(p.joins) >= targetPercent*p.runs && isFast
 }
 
 func (p *homePair) summary() string {
@@ -191,7 +211,8 @@ func printPairs(pairs map[string]*homePair) {
 		}
 	}
 	fmt.Printf("\n%s\n\n", &table)
-	fmt.Printf("Runs that joined within %.0f s, and their median from the guest's start. A round trip takes %s.\n",
-		patience.Seconds(), usualRoundTrip)
+	fmt.Printf("Runs that joined within %.0f s (%.0f s with a sweep), and their median from the guest's start.\n",
+		patience.Seconds(), sweptPatience.Seconds())
+	fmt.Printf("A round trip takes %s, and %d%% of the contacts in the DHT are silent.\n", usualRoundTrip, *silentContacts)
 	fmt.Println(`"mailbox": the guest is told the cause, and the pair works through a mailbox.`)
 }

@@ -35,11 +35,16 @@ func (n *Node) newPlanner() *internet.Planner {
 	return &internet.Planner{Host: n.host, Rooms: n.rooms, Personal: n.personalChannels, Shared: n.mailbox.GroupSecret}
 }
 
-// personalChannels returns the channels for the user's other devices and own mailboxes.
+// personalChannels returns the channels for the user's other devices and mailboxes, and for the users of a keeper's mailbox.
 func (n *Node) personalChannels() []p2p.Channel {
 	channels := n.devices.Channels()
 	for _, mailbox := range n.personal.Peers() {
 		channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: mailbox.Device})
+	}
+	if n.cfg.users != nil {
+		for _, d := range n.cfg.users() {
+			channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: d})
+		}
 	}
 	return channels
 }

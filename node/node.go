@@ -48,6 +48,7 @@ import (
 	"tertulia/node/internal/roomsettings"
 	"tertulia/node/internal/roomview"
 	"tertulia/node/internal/status"
+	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
 	"tertulia/storage"
@@ -83,6 +84,9 @@ type Config struct {
 	// ConfirmCopy, if it is not nil, is called by Open if Dir has conversations and comes from another computer. It returns
 	// nil if the user is owner, whose data that is. Open returns any other result. Without ConfirmCopy, the node warns.
 	ConfirmCopy func(owner string) error
+
+	// users is set for the mailbox of a keeper. It returns the devices that must be able to find that mailbox.
+	users func() []ordering.DeviceKey
 
 	answers  func(handler) p2p.Handler // test hook: simulates a dishonest member
 	noMail   bool                      // test hook: simulates a version without mailbox support
@@ -131,6 +135,7 @@ type Node struct {
 	desk     *mailbox.RequestQueue
 	courier  *mailing.Uploader
 
+	keeper     keeper
 	nearby     nearby
 	visibility *roomsettings.Visibility
 	relays     []string // full multiaddrs
@@ -245,6 +250,9 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if n.cfg.diskFits != nil {
 		n.mailbox.DiskFits = n.cfg.diskFits
 	}
+	if n.cfg.users != nil {
+		n.mailbox.TotalBytes = chat.KeeperMailboxBytes
+	}
 	n.courier = mailing.NewUploader(h, rooms, n.cache, n.eraser)
 	n.mailbox.OnNews = n.courier.News
 	n.cache.OnWhole = n.courier.Sync
@@ -293,7 +301,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if err != nil {
 		return err
 	}
-	n.directs.UsesMailbox = n.personal.Uses
+	n.directs.UsesMailbox = func(d ordering.DeviceKey) bool { return n.personal.Uses(d) || n.personal.IsKeeperMailbox(d) }
 	n.directs.OnWake = func() {
 		n.desk.Wake()
 		n.personal.Wake()
@@ -452,6 +460,7 @@ func (n *Node) Run(ctx context.Context) error {
 		n.host.Go(n.devices.Run)
 		n.host.Go(n.personal.Run)
 		n.host.Go(n.tendSuccessors)
+		n.host.Go(n.runKeeper)
 		<-roomsCtx.Done()
 	} else if roomsCtx.Err() != nil {
 		err = nil // startup was interrupted, which is not an error

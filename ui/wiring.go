@@ -62,6 +62,9 @@ func newDialogs(w *Window) *dialogs {
 		Settings: &present.Settings{Calls: l.Calls, Node: node},
 		MarkRead: l.MarkRoomRead,
 	}
+	if c.SetAutostart != nil && !w.isRemote() {
+		h.StartAtLogin = func() error { return c.SetAutostart(true) }
+	}
 	d := &dialogs{Host: h}
 	d.invites = &invites.Dialogs{Host: h, Node: node, NearbyEvery: func() time.Duration { return l.nearbyEvery }}
 	d.members = &members.Dialogs{Host: h, Node: node, OnInvite: d.invites.ShowInvite}

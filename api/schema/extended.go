@@ -64,3 +64,28 @@ func LinkCandidate(c chat.LinkCandidate) *pb.LinkCandidate {
 func ChatLinkCandidate(c *pb.LinkCandidate) chat.LinkCandidate {
 	return chat.LinkCandidate{PeerID: c.GetPeerId(), Name: c.GetName(), Number: c.GetNumber(), IsNew: c.GetIsNew()}
 }
+
+// Keeping converts k to its message.
+func Keeping(k *chat.Keeping) *pb.Keeping {
+	return &pb.Keeping{
+		On:          k.On,
+		Settles:     k.Settles,
+		HoldsDirect: k.HoldsDirect,
+		FileBytes:   k.FileBytes,
+		Scope:       string(k.Reach.Scope),
+		Internet:    string(k.Reach.Internet),
+		Others:      k.Others,
+	}
+}
+
+// ChatKeeping is the inverse of [Keeping].
+func ChatKeeping(k *pb.Keeping) chat.Keeping {
+	return chat.Keeping{
+		On:          k.GetOn(),
+		Settles:     k.GetSettles(),
+		HoldsDirect: k.GetHoldsDirect(),
+		FileBytes:   k.GetFileBytes(),
+		Reach:       chat.LinkReach{Scope: chat.LinkScope(k.GetScope()), Internet: chat.InternetState(k.GetInternet())},
+		Others:      k.GetOthers(),
+	}
+}

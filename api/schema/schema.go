@@ -156,6 +156,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 			Phone:     m.GetChange().GetPhone(),
 			Moved:     m.GetChange().GetMoved(),
 			Lapsed:    m.GetChange().GetLapsed(),
+			Keeper:    m.GetChange().GetKeeper(),
 		},
 		Bot:             m.GetBot(),
 		Verified:        m.GetVerified(),
@@ -232,6 +233,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 		Admin:       r.Admin,
 		LoneAdmin:   r.LoneAdmin,
 		OnlyCopy:    r.OnlyCopy,
+		KeptHere:    r.KeptHere,
 		Rules:       each(r.Rules, func(r chat.Rule) string { return string(r) }),
 		Newcomers:   each(r.Newcomers, newcomer),
 		Claims:      each(r.Claims, claim),
@@ -307,6 +309,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		Admin:       r.GetAdmin(),
 		LoneAdmin:   r.GetLoneAdmin(),
 		OnlyCopy:    r.GetOnlyCopy(),
+		KeptHere:    r.GetKeptHere(),
 		Rules:       each(r.GetRules(), func(r string) chat.Rule { return chat.Rule(r) }),
 		Newcomers:   each(r.GetNewcomers(), chatNewcomer),
 		Claims:      each(r.GetClaims(), chatClaim),
@@ -705,6 +708,7 @@ func change(c chat.Change) *pb.Change {
 		Phone:     c.Phone,
 		Moved:     c.Moved,
 		Lapsed:    c.Lapsed,
+		Keeper:    c.Keeper,
 	}
 }
 

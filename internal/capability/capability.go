@@ -26,6 +26,10 @@ type Extended interface {
 	// ConfirmLink states that the user's other computer shows the number of a candidate. On the new computer, it returns once
 	// that is linked.
 	ConfirmLink(ctx context.Context, candidate chat.LinkCandidate) error
+	// KeepGoing makes this computer a keeper of a group, or ends that.
+	KeepGoing(ctx context.Context, o chat.KeepOptions) (chat.Keeping, error)
+	// Keeping reports what this computer and others do to keep a group going.
+	Keeping(ctx context.Context, room string) (chat.Keeping, error)
 }
 
 // Set holds a node as each of the optional interfaces. A field is nil if the node does not implement that interface.

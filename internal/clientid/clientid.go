@@ -38,11 +38,12 @@ const (
 
 // Purposes of decisions.
 const (
-	OwnDevice    Purpose = "tertulia/device/" // the author appointed or removed another device of theirs
-	MailboxAsked Purpose = "tertulia/asked/"  // a request for a direct conversation uses the recipient's mailbox
-	MailboxMoved Purpose = "tertulia/moved/"  // a mailbox of the room has new addresses
-	Lapsed       Purpose = "tertulia/lapsed/" // a rule ends because the last administrator leaves or steps down
-	Merged       Purpose = "tertulia/merged/" // a timer applies only to a message that moves from another room
+	OwnDevice     Purpose = "tertulia/device/" // the author appointed or removed another device of theirs
+	MailboxAsked  Purpose = "tertulia/asked/"  // a request for a direct conversation uses the recipient's mailbox
+	MailboxKeeper Purpose = "tertulia/keeper/" // a direct conversation starts or stops using the mailbox of a group's keeper
+	MailboxMoved  Purpose = "tertulia/moved/"  // a mailbox of the room has new addresses
+	Lapsed        Purpose = "tertulia/lapsed/" // a rule ends because the last administrator leaves or steps down
+	Merged        Purpose = "tertulia/merged/" // a timer applies only to a message that moves from another room
 )
 
 // Purposes of the lines that earlier versions take for profile pictures. Package ordering exports two of the
@@ -53,6 +54,7 @@ const (
 	Newcomer     Purpose = Portrait + "newcomer/"     // the name of a newcomer who is offline
 	JoinRequest  Purpose = Newcomer + "request/"      // a request to join, its withdrawal or its refusal
 	AbsentDevice Purpose = Portrait + "device/"       // a linked device of the author that has not named its owner yet
+	Keeper       Purpose = Portrait + "keeper/"       // the author keeps the group going, or has stopped
 	Letter       Purpose = Portrait + "letter/"       // a sealed letter to a linked device of the author
 	Mailboxes    Purpose = Portrait + "mailbox/"      // the mailboxes that hold requests for a person
 	Offer        Purpose = Portrait + "offer/"        // an offer to continue the room in a successor, or its withdrawal
@@ -93,6 +95,7 @@ var rules = []rule{
 	{Renamed, ordering.LineRenamed, isAny},
 	{OwnDevice, ordering.LineDecision, isAny},
 	{MailboxAsked, ordering.LineDecision, isAny},
+	{MailboxKeeper, ordering.LineDecision, isAny},
 	{MailboxMoved, ordering.LineDecision, isAny},
 	{Lapsed, ordering.LineDecision, isAny},
 	{Merged, ordering.LineDecision, isAny},
@@ -100,6 +103,7 @@ var rules = []rule{
 	{JoinRequest, ordering.LinePortrait, isAny},
 	{Newcomer, ordering.LinePortrait, isAny},
 	{AbsentDevice, ordering.LinePortrait, isAny},
+	{Keeper, ordering.LinePortrait, isAny},
 	{Letter, ordering.LinePortrait, isAny},
 	{Mailboxes, ordering.LinePortrait, isAny},
 	{Offer, ordering.LinePortrait, isAny},

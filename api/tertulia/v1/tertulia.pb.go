@@ -2186,7 +2186,9 @@ type Change struct {
 	// For `mailbox-added`: only the address of an existing mailbox changed.
 	Moved bool `protobuf:"varint,9,opt,name=moved,proto3" json:"moved,omitempty"`
 	// For `rule`: the rule ended because the last administrator left or stepped down.
-	Lapsed        bool `protobuf:"varint,10,opt,name=lapsed,proto3" json:"lapsed,omitempty"`
+	Lapsed bool `protobuf:"varint,10,opt,name=lapsed,proto3" json:"lapsed,omitempty"`
+	// For `mailbox-added` and `mailbox-removed`: the change follows a keeper of a shared group, and is nobody's choice.
+	Keeper        bool `protobuf:"varint,11,opt,name=keeper,proto3" json:"keeper,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2287,6 +2289,13 @@ func (x *Change) GetMoved() bool {
 func (x *Change) GetLapsed() bool {
 	if x != nil {
 		return x.Lapsed
+	}
+	return false
+}
+
+func (x *Change) GetKeeper() bool {
+	if x != nil {
+		return x.Keeper
 	}
 	return false
 }
@@ -2569,7 +2578,9 @@ type RoomInfo struct {
 	// The id of the room to which the user has followed. Such a room is not listed, and only its id finds it.
 	Successor string `protobuf:"bytes,46,opt,name=successor,proto3" json:"successor,omitempty"`
 	// This computer is the only one in a group. Phones and mailboxes cannot replace it.
-	OnlyCopy      bool `protobuf:"varint,47,opt,name=only_copy,json=onlyCopy,proto3" json:"only_copy,omitempty"`
+	OnlyCopy bool `protobuf:"varint,47,opt,name=only_copy,json=onlyCopy,proto3" json:"only_copy,omitempty"`
+	// This computer is a keeper of the group; see KeepGoing.
+	KeptHere      bool `protobuf:"varint,48,opt,name=kept_here,json=keptHere,proto3" json:"kept_here,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2929,6 +2940,13 @@ func (x *RoomInfo) GetSuccessor() string {
 func (x *RoomInfo) GetOnlyCopy() bool {
 	if x != nil {
 		return x.OnlyCopy
+	}
+	return false
+}
+
+func (x *RoomInfo) GetKeptHere() bool {
+	if x != nil {
+		return x.KeptHere
 	}
 	return false
 }
@@ -10348,6 +10366,297 @@ func (*ConfirmLinkResponse) Descriptor() ([]byte, []int) {
 	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
 }
 
+type KeepGoingRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	On    bool                   `protobuf:"varint,2,opt,name=on,proto3" json:"on,omitempty"`
+	// This computer also settles the order, which needs an administrator. Turning on off ends that role.
+	Settle        bool `protobuf:"varint,3,opt,name=settle,proto3" json:"settle,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KeepGoingRequest) Reset() {
+	*x = KeepGoingRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KeepGoingRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KeepGoingRequest) ProtoMessage() {}
+
+func (x *KeepGoingRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KeepGoingRequest.ProtoReflect.Descriptor instead.
+func (*KeepGoingRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
+}
+
+func (x *KeepGoingRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *KeepGoingRequest) GetOn() bool {
+	if x != nil {
+		return x.On
+	}
+	return false
+}
+
+func (x *KeepGoingRequest) GetSettle() bool {
+	if x != nil {
+		return x.Settle
+	}
+	return false
+}
+
+type KeepGoingResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Keeping       *Keeping               `protobuf:"bytes,1,opt,name=keeping,proto3" json:"keeping,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KeepGoingResponse) Reset() {
+	*x = KeepGoingResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KeepGoingResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KeepGoingResponse) ProtoMessage() {}
+
+func (x *KeepGoingResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KeepGoingResponse.ProtoReflect.Descriptor instead.
+func (*KeepGoingResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
+}
+
+func (x *KeepGoingResponse) GetKeeping() *Keeping {
+	if x != nil {
+		return x.Keeping
+	}
+	return nil
+}
+
+type GetKeepingRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetKeepingRequest) Reset() {
+	*x = GetKeepingRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetKeepingRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetKeepingRequest) ProtoMessage() {}
+
+func (x *GetKeepingRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetKeepingRequest.ProtoReflect.Descriptor instead.
+func (*GetKeepingRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
+}
+
+func (x *GetKeepingRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+type GetKeepingResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Keeping       *Keeping               `protobuf:"bytes,1,opt,name=keeping,proto3" json:"keeping,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetKeepingResponse) Reset() {
+	*x = GetKeepingResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetKeepingResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetKeepingResponse) ProtoMessage() {}
+
+func (x *GetKeepingResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetKeepingResponse.ProtoReflect.Descriptor instead.
+func (*GetKeepingResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{161}
+}
+
+func (x *GetKeepingResponse) GetKeeping() *Keeping {
+	if x != nil {
+		return x.Keeping
+	}
+	return nil
+}
+
+// Keeping describes what this computer and others do to keep a group going.
+type Keeping struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// This computer is a keeper.
+	On      bool `protobuf:"varint,1,opt,name=on,proto3" json:"on,omitempty"`
+	Settles bool `protobuf:"varint,2,opt,name=settles,proto3" json:"settles,omitempty"`
+	// Its mailbox is offered for the members' direct conversations.
+	HoldsDirect bool `protobuf:"varint,3,opt,name=holds_direct,json=holdsDirect,proto3" json:"holds_direct,omitempty"`
+	// The quota for the files that it carries, in all rooms together.
+	FileBytes int64 `protobuf:"varint,4,opt,name=file_bytes,json=fileBytes,proto3" json:"file_bytes,omitempty"`
+	// From where the members can reach it, as in LinkReachResponse.
+	Scope    string `protobuf:"bytes,5,opt,name=scope,proto3" json:"scope,omitempty"`
+	Internet string `protobuf:"bytes,6,opt,name=internet,proto3" json:"internet,omitempty"`
+	// The titles of the other keepers.
+	Others        []string `protobuf:"bytes,7,rep,name=others,proto3" json:"others,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Keeping) Reset() {
+	*x = Keeping{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Keeping) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Keeping) ProtoMessage() {}
+
+func (x *Keeping) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Keeping.ProtoReflect.Descriptor instead.
+func (*Keeping) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{162}
+}
+
+func (x *Keeping) GetOn() bool {
+	if x != nil {
+		return x.On
+	}
+	return false
+}
+
+func (x *Keeping) GetSettles() bool {
+	if x != nil {
+		return x.Settles
+	}
+	return false
+}
+
+func (x *Keeping) GetHoldsDirect() bool {
+	if x != nil {
+		return x.HoldsDirect
+	}
+	return false
+}
+
+func (x *Keeping) GetFileBytes() int64 {
+	if x != nil {
+		return x.FileBytes
+	}
+	return 0
+}
+
+func (x *Keeping) GetScope() string {
+	if x != nil {
+		return x.Scope
+	}
+	return ""
+}
+
+func (x *Keeping) GetInternet() string {
+	if x != nil {
+		return x.Internet
+	}
+	return ""
+}
+
+func (x *Keeping) GetOthers() []string {
+	if x != nil {
+		return x.Others
+	}
+	return nil
+}
+
 type DevicesRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -10356,7 +10665,7 @@ type DevicesRequest struct {
 
 func (x *DevicesRequest) Reset() {
 	*x = DevicesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10368,7 +10677,7 @@ func (x *DevicesRequest) String() string {
 func (*DevicesRequest) ProtoMessage() {}
 
 func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10381,7 +10690,7 @@ func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesRequest.ProtoReflect.Descriptor instead.
 func (*DevicesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{163}
 }
 
 type DevicesResponse struct {
@@ -10393,7 +10702,7 @@ type DevicesResponse struct {
 
 func (x *DevicesResponse) Reset() {
 	*x = DevicesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10405,7 +10714,7 @@ func (x *DevicesResponse) String() string {
 func (*DevicesResponse) ProtoMessage() {}
 
 func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10418,7 +10727,7 @@ func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesResponse.ProtoReflect.Descriptor instead.
 func (*DevicesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{164}
 }
 
 func (x *DevicesResponse) GetDevices() []*Device {
@@ -10438,7 +10747,7 @@ type LinkCodeRequest struct {
 
 func (x *LinkCodeRequest) Reset() {
 	*x = LinkCodeRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10450,7 +10759,7 @@ func (x *LinkCodeRequest) String() string {
 func (*LinkCodeRequest) ProtoMessage() {}
 
 func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10463,7 +10772,7 @@ func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeRequest.ProtoReflect.Descriptor instead.
 func (*LinkCodeRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{165}
 }
 
 func (x *LinkCodeRequest) GetUsername() string {
@@ -10482,7 +10791,7 @@ type LinkCodeResponse struct {
 
 func (x *LinkCodeResponse) Reset() {
 	*x = LinkCodeResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10494,7 +10803,7 @@ func (x *LinkCodeResponse) String() string {
 func (*LinkCodeResponse) ProtoMessage() {}
 
 func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10507,7 +10816,7 @@ func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeResponse.ProtoReflect.Descriptor instead.
 func (*LinkCodeResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{161}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *LinkCodeResponse) GetCode() string {
@@ -10526,7 +10835,7 @@ type LinkDeviceRequest struct {
 
 func (x *LinkDeviceRequest) Reset() {
 	*x = LinkDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10538,7 +10847,7 @@ func (x *LinkDeviceRequest) String() string {
 func (*LinkDeviceRequest) ProtoMessage() {}
 
 func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10551,7 +10860,7 @@ func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceRequest.ProtoReflect.Descriptor instead.
 func (*LinkDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{162}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{167}
 }
 
 func (x *LinkDeviceRequest) GetCode() string {
@@ -10569,7 +10878,7 @@ type LinkDeviceResponse struct {
 
 func (x *LinkDeviceResponse) Reset() {
 	*x = LinkDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10581,7 +10890,7 @@ func (x *LinkDeviceResponse) String() string {
 func (*LinkDeviceResponse) ProtoMessage() {}
 
 func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10594,7 +10903,7 @@ func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceResponse.ProtoReflect.Descriptor instead.
 func (*LinkDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{163}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{168}
 }
 
 type RemoveDeviceRequest struct {
@@ -10607,7 +10916,7 @@ type RemoveDeviceRequest struct {
 
 func (x *RemoveDeviceRequest) Reset() {
 	*x = RemoveDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10619,7 +10928,7 @@ func (x *RemoveDeviceRequest) String() string {
 func (*RemoveDeviceRequest) ProtoMessage() {}
 
 func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10632,7 +10941,7 @@ func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceRequest.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{164}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{169}
 }
 
 func (x *RemoveDeviceRequest) GetDevice() string {
@@ -10650,7 +10959,7 @@ type RemoveDeviceResponse struct {
 
 func (x *RemoveDeviceResponse) Reset() {
 	*x = RemoveDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10662,7 +10971,7 @@ func (x *RemoveDeviceResponse) String() string {
 func (*RemoveDeviceResponse) ProtoMessage() {}
 
 func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10675,7 +10984,7 @@ func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceResponse.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{165}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{170}
 }
 
 type OpenGrant struct {
@@ -10700,7 +11009,7 @@ type OpenGrant struct {
 
 func (x *OpenGrant) Reset() {
 	*x = OpenGrant{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10712,7 +11021,7 @@ func (x *OpenGrant) String() string {
 func (*OpenGrant) ProtoMessage() {}
 
 func (x *OpenGrant) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10725,7 +11034,7 @@ func (x *OpenGrant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGrant.ProtoReflect.Descriptor instead.
 func (*OpenGrant) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{166}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{171}
 }
 
 func (x *OpenGrant) GetId() string {
@@ -10792,7 +11101,7 @@ type GrantRequest struct {
 
 func (x *GrantRequest) Reset() {
 	*x = GrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10804,7 +11113,7 @@ func (x *GrantRequest) String() string {
 func (*GrantRequest) ProtoMessage() {}
 
 func (x *GrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10817,7 +11126,7 @@ func (x *GrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantRequest.ProtoReflect.Descriptor instead.
 func (*GrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{167}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{172}
 }
 
 func (x *GrantRequest) GetKind() string {
@@ -10866,7 +11175,7 @@ type GrantResponse struct {
 
 func (x *GrantResponse) Reset() {
 	*x = GrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10878,7 +11187,7 @@ func (x *GrantResponse) String() string {
 func (*GrantResponse) ProtoMessage() {}
 
 func (x *GrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10891,7 +11200,7 @@ func (x *GrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantResponse.ProtoReflect.Descriptor instead.
 func (*GrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{168}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{173}
 }
 
 func (x *GrantResponse) GetGrant() *OpenGrant {
@@ -10917,7 +11226,7 @@ type ListGrantsRequest struct {
 
 func (x *ListGrantsRequest) Reset() {
 	*x = ListGrantsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10929,7 +11238,7 @@ func (x *ListGrantsRequest) String() string {
 func (*ListGrantsRequest) ProtoMessage() {}
 
 func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10942,7 +11251,7 @@ func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsRequest.ProtoReflect.Descriptor instead.
 func (*ListGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{169}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{174}
 }
 
 func (x *ListGrantsRequest) GetKind() string {
@@ -10962,7 +11271,7 @@ type ListGrantsResponse struct {
 
 func (x *ListGrantsResponse) Reset() {
 	*x = ListGrantsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10974,7 +11283,7 @@ func (x *ListGrantsResponse) String() string {
 func (*ListGrantsResponse) ProtoMessage() {}
 
 func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10987,7 +11296,7 @@ func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsResponse.ProtoReflect.Descriptor instead.
 func (*ListGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{170}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
 }
 
 func (x *ListGrantsResponse) GetGrants() []*OpenGrant {
@@ -11006,7 +11315,7 @@ type RevokeGrantRequest struct {
 
 func (x *RevokeGrantRequest) Reset() {
 	*x = RevokeGrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11018,7 +11327,7 @@ func (x *RevokeGrantRequest) String() string {
 func (*RevokeGrantRequest) ProtoMessage() {}
 
 func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11031,7 +11340,7 @@ func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{171}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
 }
 
 func (x *RevokeGrantRequest) GetId() string {
@@ -11049,7 +11358,7 @@ type RevokeGrantResponse struct {
 
 func (x *RevokeGrantResponse) Reset() {
 	*x = RevokeGrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11061,7 +11370,7 @@ func (x *RevokeGrantResponse) String() string {
 func (*RevokeGrantResponse) ProtoMessage() {}
 
 func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11074,7 +11383,7 @@ func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{172}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
 }
 
 type StatusRequest struct {
@@ -11085,7 +11394,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11097,7 +11406,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11110,7 +11419,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{173}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
 }
 
 type StatusResponse struct {
@@ -11146,7 +11455,7 @@ type StatusResponse struct {
 
 func (x *StatusResponse) Reset() {
 	*x = StatusResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11158,7 +11467,7 @@ func (x *StatusResponse) String() string {
 func (*StatusResponse) ProtoMessage() {}
 
 func (x *StatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11171,7 +11480,7 @@ func (x *StatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusResponse.ProtoReflect.Descriptor instead.
 func (*StatusResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{174}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
 }
 
 func (x *StatusResponse) GetNodeId() string {
@@ -11315,7 +11624,7 @@ type Announcements struct {
 
 func (x *Announcements) Reset() {
 	*x = Announcements{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11327,7 +11636,7 @@ func (x *Announcements) String() string {
 func (*Announcements) ProtoMessage() {}
 
 func (x *Announcements) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11340,7 +11649,7 @@ func (x *Announcements) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announcements.ProtoReflect.Descriptor instead.
 func (*Announcements) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
 }
 
 func (x *Announcements) GetNeeded() int64 {
@@ -11422,7 +11731,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11434,7 +11743,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11447,7 +11756,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
 }
 
 func (x *Warning) GetKind() string {
@@ -11640,7 +11949,7 @@ type ViewRequest struct {
 
 func (x *ViewRequest) Reset() {
 	*x = ViewRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11652,7 +11961,7 @@ func (x *ViewRequest) String() string {
 func (*ViewRequest) ProtoMessage() {}
 
 func (x *ViewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11665,7 +11974,7 @@ func (x *ViewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewRequest.ProtoReflect.Descriptor instead.
 func (*ViewRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
 }
 
 type ViewResponse struct {
@@ -11697,7 +12006,7 @@ type ViewResponse struct {
 
 func (x *ViewResponse) Reset() {
 	*x = ViewResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11709,7 +12018,7 @@ func (x *ViewResponse) String() string {
 func (*ViewResponse) ProtoMessage() {}
 
 func (x *ViewResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11722,7 +12031,7 @@ func (x *ViewResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewResponse.ProtoReflect.Descriptor instead.
 func (*ViewResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
 }
 
 func (x *ViewResponse) GetNodeId() string {
@@ -11824,7 +12133,7 @@ type ChangesRequest struct {
 
 func (x *ChangesRequest) Reset() {
 	*x = ChangesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11836,7 +12145,7 @@ func (x *ChangesRequest) String() string {
 func (*ChangesRequest) ProtoMessage() {}
 
 func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11849,7 +12158,7 @@ func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesRequest.ProtoReflect.Descriptor instead.
 func (*ChangesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
 }
 
 type ChangesResponse struct {
@@ -11867,7 +12176,7 @@ type ChangesResponse struct {
 
 func (x *ChangesResponse) Reset() {
 	*x = ChangesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11879,7 +12188,7 @@ func (x *ChangesResponse) String() string {
 func (*ChangesResponse) ProtoMessage() {}
 
 func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11892,7 +12201,7 @@ func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesResponse.ProtoReflect.Descriptor instead.
 func (*ChangesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
 }
 
 func (x *ChangesResponse) GetAll() bool {
@@ -11933,7 +12242,7 @@ type PageRequest struct {
 
 func (x *PageRequest) Reset() {
 	*x = PageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11945,7 +12254,7 @@ func (x *PageRequest) String() string {
 func (*PageRequest) ProtoMessage() {}
 
 func (x *PageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11958,7 +12267,7 @@ func (x *PageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageRequest.ProtoReflect.Descriptor instead.
 func (*PageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
 }
 
 func (x *PageRequest) GetRoom() string {
@@ -12015,7 +12324,7 @@ type PageResponse struct {
 
 func (x *PageResponse) Reset() {
 	*x = PageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12027,7 +12336,7 @@ func (x *PageResponse) String() string {
 func (*PageResponse) ProtoMessage() {}
 
 func (x *PageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12040,7 +12349,7 @@ func (x *PageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageResponse.ProtoReflect.Descriptor instead.
 func (*PageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
 }
 
 func (x *PageResponse) GetMessages() []*Message {
@@ -12082,7 +12391,7 @@ type SinceRequest struct {
 
 func (x *SinceRequest) Reset() {
 	*x = SinceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12094,7 +12403,7 @@ func (x *SinceRequest) String() string {
 func (*SinceRequest) ProtoMessage() {}
 
 func (x *SinceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12107,7 +12416,7 @@ func (x *SinceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceRequest.ProtoReflect.Descriptor instead.
 func (*SinceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
 }
 
 func (x *SinceRequest) GetRoom() string {
@@ -12140,7 +12449,7 @@ type SinceResponse struct {
 
 func (x *SinceResponse) Reset() {
 	*x = SinceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12152,7 +12461,7 @@ func (x *SinceResponse) String() string {
 func (*SinceResponse) ProtoMessage() {}
 
 func (x *SinceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12165,7 +12474,7 @@ func (x *SinceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceResponse.ProtoReflect.Descriptor instead.
 func (*SinceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
 }
 
 func (x *SinceResponse) GetMessages() []*Message {
@@ -12187,7 +12496,7 @@ type FinalsRequest struct {
 
 func (x *FinalsRequest) Reset() {
 	*x = FinalsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12199,7 +12508,7 @@ func (x *FinalsRequest) String() string {
 func (*FinalsRequest) ProtoMessage() {}
 
 func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12212,7 +12521,7 @@ func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsRequest.ProtoReflect.Descriptor instead.
 func (*FinalsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
 }
 
 func (x *FinalsRequest) GetRoom() string {
@@ -12245,7 +12554,7 @@ type FinalsResponse struct {
 
 func (x *FinalsResponse) Reset() {
 	*x = FinalsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12257,7 +12566,7 @@ func (x *FinalsResponse) String() string {
 func (*FinalsResponse) ProtoMessage() {}
 
 func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12270,7 +12579,7 @@ func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsResponse.ProtoReflect.Descriptor instead.
 func (*FinalsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
 }
 
 func (x *FinalsResponse) GetMessages() []*Message {
@@ -12289,7 +12598,7 @@ type SetUsernameRequest struct {
 
 func (x *SetUsernameRequest) Reset() {
 	*x = SetUsernameRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12301,7 +12610,7 @@ func (x *SetUsernameRequest) String() string {
 func (*SetUsernameRequest) ProtoMessage() {}
 
 func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12314,7 +12623,7 @@ func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameRequest.ProtoReflect.Descriptor instead.
 func (*SetUsernameRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
 }
 
 func (x *SetUsernameRequest) GetUsername() string {
@@ -12332,7 +12641,7 @@ type SetUsernameResponse struct {
 
 func (x *SetUsernameResponse) Reset() {
 	*x = SetUsernameResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12344,7 +12653,7 @@ func (x *SetUsernameResponse) String() string {
 func (*SetUsernameResponse) ProtoMessage() {}
 
 func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12357,7 +12666,7 @@ func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameResponse.ProtoReflect.Descriptor instead.
 func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
 }
 
 type SetPortraitRequest struct {
@@ -12371,7 +12680,7 @@ type SetPortraitRequest struct {
 
 func (x *SetPortraitRequest) Reset() {
 	*x = SetPortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12383,7 +12692,7 @@ func (x *SetPortraitRequest) String() string {
 func (*SetPortraitRequest) ProtoMessage() {}
 
 func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12396,7 +12705,7 @@ func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitRequest.ProtoReflect.Descriptor instead.
 func (*SetPortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
 }
 
 func (x *SetPortraitRequest) GetUsername() string {
@@ -12421,7 +12730,7 @@ type SetPortraitResponse struct {
 
 func (x *SetPortraitResponse) Reset() {
 	*x = SetPortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12433,7 +12742,7 @@ func (x *SetPortraitResponse) String() string {
 func (*SetPortraitResponse) ProtoMessage() {}
 
 func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12446,7 +12755,7 @@ func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitResponse.ProtoReflect.Descriptor instead.
 func (*SetPortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
 }
 
 type PortraitRequest struct {
@@ -12459,7 +12768,7 @@ type PortraitRequest struct {
 
 func (x *PortraitRequest) Reset() {
 	*x = PortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12471,7 +12780,7 @@ func (x *PortraitRequest) String() string {
 func (*PortraitRequest) ProtoMessage() {}
 
 func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12484,7 +12793,7 @@ func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitRequest.ProtoReflect.Descriptor instead.
 func (*PortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
 }
 
 func (x *PortraitRequest) GetPerson() string {
@@ -12503,7 +12812,7 @@ type PortraitResponse struct {
 
 func (x *PortraitResponse) Reset() {
 	*x = PortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12515,7 +12824,7 @@ func (x *PortraitResponse) String() string {
 func (*PortraitResponse) ProtoMessage() {}
 
 func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12528,7 +12837,7 @@ func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitResponse.ProtoReflect.Descriptor instead.
 func (*PortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *PortraitResponse) GetJpeg() []byte {
@@ -12553,7 +12862,7 @@ type PortraitInfo struct {
 
 func (x *PortraitInfo) Reset() {
 	*x = PortraitInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12565,7 +12874,7 @@ func (x *PortraitInfo) String() string {
 func (*PortraitInfo) ProtoMessage() {}
 
 func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12578,7 +12887,7 @@ func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitInfo.ProtoReflect.Descriptor instead.
 func (*PortraitInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *PortraitInfo) GetPerson() string {
@@ -12617,7 +12926,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12629,7 +12938,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12642,7 +12951,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -12681,7 +12990,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12693,7 +13002,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12706,7 +13015,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
 }
 
 type ExportRequest struct {
@@ -12722,7 +13031,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12734,7 +13043,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12747,7 +13056,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -12783,7 +13092,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12795,7 +13104,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12808,7 +13117,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -12837,7 +13146,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12849,7 +13158,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12862,7 +13171,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -12890,7 +13199,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12902,7 +13211,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12915,7 +13224,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -12940,7 +13249,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12952,7 +13261,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12965,7 +13274,7 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
 }
 
 type EventsResponse struct {
@@ -12996,7 +13305,7 @@ type EventsResponse struct {
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13008,7 +13317,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13021,7 +13330,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -13140,7 +13449,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13152,7 +13461,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13165,7 +13474,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -13184,7 +13493,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13196,7 +13505,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13209,7 +13518,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -13253,7 +13562,7 @@ type PhoneAddress struct {
 
 func (x *PhoneAddress) Reset() {
 	*x = PhoneAddress{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13265,7 +13574,7 @@ func (x *PhoneAddress) String() string {
 func (*PhoneAddress) ProtoMessage() {}
 
 func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13278,7 +13587,7 @@ func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhoneAddress.ProtoReflect.Descriptor instead.
 func (*PhoneAddress) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *PhoneAddress) GetId() string {
@@ -13395,7 +13704,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13407,7 +13716,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13420,7 +13729,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
 }
 
 func (x *Visitor) GetPerson() *Person {
@@ -13474,7 +13783,7 @@ type OpenPhonesRequest struct {
 
 func (x *OpenPhonesRequest) Reset() {
 	*x = OpenPhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13486,7 +13795,7 @@ func (x *OpenPhonesRequest) String() string {
 func (*OpenPhonesRequest) ProtoMessage() {}
 
 func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13499,7 +13808,7 @@ func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesRequest.ProtoReflect.Descriptor instead.
 func (*OpenPhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *OpenPhonesRequest) GetRoom() string {
@@ -13553,7 +13862,7 @@ type OpenPhonesResponse struct {
 
 func (x *OpenPhonesResponse) Reset() {
 	*x = OpenPhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13565,7 +13874,7 @@ func (x *OpenPhonesResponse) String() string {
 func (*OpenPhonesResponse) ProtoMessage() {}
 
 func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13578,7 +13887,7 @@ func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesResponse.ProtoReflect.Descriptor instead.
 func (*OpenPhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
 }
 
 func (x *OpenPhonesResponse) GetAddress() *PhoneAddress {
@@ -13596,7 +13905,7 @@ type ListPhoneAddressesRequest struct {
 
 func (x *ListPhoneAddressesRequest) Reset() {
 	*x = ListPhoneAddressesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13608,7 +13917,7 @@ func (x *ListPhoneAddressesRequest) String() string {
 func (*ListPhoneAddressesRequest) ProtoMessage() {}
 
 func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13621,7 +13930,7 @@ func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesRequest.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
 }
 
 type ListPhoneAddressesResponse struct {
@@ -13633,7 +13942,7 @@ type ListPhoneAddressesResponse struct {
 
 func (x *ListPhoneAddressesResponse) Reset() {
 	*x = ListPhoneAddressesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13645,7 +13954,7 @@ func (x *ListPhoneAddressesResponse) String() string {
 func (*ListPhoneAddressesResponse) ProtoMessage() {}
 
 func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13658,7 +13967,7 @@ func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesResponse.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
 }
 
 func (x *ListPhoneAddressesResponse) GetAddresses() []*PhoneAddress {
@@ -13677,7 +13986,7 @@ type RevokePhonesRequest struct {
 
 func (x *RevokePhonesRequest) Reset() {
 	*x = RevokePhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13689,7 +13998,7 @@ func (x *RevokePhonesRequest) String() string {
 func (*RevokePhonesRequest) ProtoMessage() {}
 
 func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13702,7 +14011,7 @@ func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesRequest.ProtoReflect.Descriptor instead.
 func (*RevokePhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *RevokePhonesRequest) GetId() string {
@@ -13720,7 +14029,7 @@ type RevokePhonesResponse struct {
 
 func (x *RevokePhonesResponse) Reset() {
 	*x = RevokePhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13732,7 +14041,7 @@ func (x *RevokePhonesResponse) String() string {
 func (*RevokePhonesResponse) ProtoMessage() {}
 
 func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13745,7 +14054,7 @@ func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesResponse.ProtoReflect.Descriptor instead.
 func (*RevokePhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
 }
 
 // Claim reports that a new browser asks to continue as a phone user.
@@ -13761,7 +14070,7 @@ type Claim struct {
 
 func (x *Claim) Reset() {
 	*x = Claim{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13773,7 +14082,7 @@ func (x *Claim) String() string {
 func (*Claim) ProtoMessage() {}
 
 func (x *Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13786,7 +14095,7 @@ func (x *Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Claim.ProtoReflect.Descriptor instead.
 func (*Claim) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
 }
 
 func (x *Claim) GetName() string {
@@ -13822,7 +14131,7 @@ type ConfirmClaimRequest struct {
 
 func (x *ConfirmClaimRequest) Reset() {
 	*x = ConfirmClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13834,7 +14143,7 @@ func (x *ConfirmClaimRequest) String() string {
 func (*ConfirmClaimRequest) ProtoMessage() {}
 
 func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13847,7 +14156,7 @@ func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *ConfirmClaimRequest) GetRoom() string {
@@ -13879,7 +14188,7 @@ type ConfirmClaimResponse struct {
 
 func (x *ConfirmClaimResponse) Reset() {
 	*x = ConfirmClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13891,7 +14200,7 @@ func (x *ConfirmClaimResponse) String() string {
 func (*ConfirmClaimResponse) ProtoMessage() {}
 
 func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13904,7 +14213,7 @@ func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
 }
 
 type SignOutRequest struct {
@@ -13920,7 +14229,7 @@ type SignOutRequest struct {
 
 func (x *SignOutRequest) Reset() {
 	*x = SignOutRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13932,7 +14241,7 @@ func (x *SignOutRequest) String() string {
 func (*SignOutRequest) ProtoMessage() {}
 
 func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13945,7 +14254,7 @@ func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutRequest.ProtoReflect.Descriptor instead.
 func (*SignOutRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *SignOutRequest) GetRoom() string {
@@ -13977,7 +14286,7 @@ type SignOutResponse struct {
 
 func (x *SignOutResponse) Reset() {
 	*x = SignOutResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13989,7 +14298,7 @@ func (x *SignOutResponse) String() string {
 func (*SignOutResponse) ProtoMessage() {}
 
 func (x *SignOutResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14002,7 +14311,7 @@ func (x *SignOutResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutResponse.ProtoReflect.Descriptor instead.
 func (*SignOutResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
 }
 
 type RefuseClaimRequest struct {
@@ -14015,7 +14324,7 @@ type RefuseClaimRequest struct {
 
 func (x *RefuseClaimRequest) Reset() {
 	*x = RefuseClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14027,7 +14336,7 @@ func (x *RefuseClaimRequest) String() string {
 func (*RefuseClaimRequest) ProtoMessage() {}
 
 func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14040,7 +14349,7 @@ func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimRequest.ProtoReflect.Descriptor instead.
 func (*RefuseClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
 }
 
 func (x *RefuseClaimRequest) GetRoom() string {
@@ -14065,7 +14374,7 @@ type RefuseClaimResponse struct {
 
 func (x *RefuseClaimResponse) Reset() {
 	*x = RefuseClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14077,7 +14386,7 @@ func (x *RefuseClaimResponse) String() string {
 func (*RefuseClaimResponse) ProtoMessage() {}
 
 func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14090,7 +14399,7 @@ func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimResponse.ProtoReflect.Descriptor instead.
 func (*RefuseClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
 }
 
 type MergePeopleRequest struct {
@@ -14106,7 +14415,7 @@ type MergePeopleRequest struct {
 
 func (x *MergePeopleRequest) Reset() {
 	*x = MergePeopleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14118,7 +14427,7 @@ func (x *MergePeopleRequest) String() string {
 func (*MergePeopleRequest) ProtoMessage() {}
 
 func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14131,7 +14440,7 @@ func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleRequest.ProtoReflect.Descriptor instead.
 func (*MergePeopleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
 }
 
 func (x *MergePeopleRequest) GetRoom() string {
@@ -14163,7 +14472,7 @@ type MergePeopleResponse struct {
 
 func (x *MergePeopleResponse) Reset() {
 	*x = MergePeopleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14175,7 +14484,7 @@ func (x *MergePeopleResponse) String() string {
 func (*MergePeopleResponse) ProtoMessage() {}
 
 func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14188,7 +14497,7 @@ func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleResponse.ProtoReflect.Descriptor instead.
 func (*MergePeopleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
 }
 
 type OfferInstallersRequest struct {
@@ -14201,7 +14510,7 @@ type OfferInstallersRequest struct {
 
 func (x *OfferInstallersRequest) Reset() {
 	*x = OfferInstallersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14213,7 +14522,7 @@ func (x *OfferInstallersRequest) String() string {
 func (*OfferInstallersRequest) ProtoMessage() {}
 
 func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14226,7 +14535,7 @@ func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersRequest.ProtoReflect.Descriptor instead.
 func (*OfferInstallersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
 }
 
 func (x *OfferInstallersRequest) GetFolder() string {
@@ -14246,7 +14555,7 @@ type OfferInstallersResponse struct {
 
 func (x *OfferInstallersResponse) Reset() {
 	*x = OfferInstallersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14258,7 +14567,7 @@ func (x *OfferInstallersResponse) String() string {
 func (*OfferInstallersResponse) ProtoMessage() {}
 
 func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14271,7 +14580,7 @@ func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersResponse.ProtoReflect.Descriptor instead.
 func (*OfferInstallersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *OfferInstallersResponse) GetNames() []string {
@@ -14343,7 +14652,7 @@ type CardSpec struct {
 
 func (x *CardSpec) Reset() {
 	*x = CardSpec{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14355,7 +14664,7 @@ func (x *CardSpec) String() string {
 func (*CardSpec) ProtoMessage() {}
 
 func (x *CardSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14368,7 +14677,7 @@ func (x *CardSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardSpec.ProtoReflect.Descriptor instead.
 func (*CardSpec) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{228}
 }
 
 func (x *CardSpec) GetType() string {
@@ -14570,7 +14879,7 @@ type RollEntry struct {
 
 func (x *RollEntry) Reset() {
 	*x = RollEntry{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14582,7 +14891,7 @@ func (x *RollEntry) String() string {
 func (*RollEntry) ProtoMessage() {}
 
 func (x *RollEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14595,7 +14904,7 @@ func (x *RollEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RollEntry.ProtoReflect.Descriptor instead.
 func (*RollEntry) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *RollEntry) GetName() string {
@@ -14656,7 +14965,7 @@ type Roll struct {
 
 func (x *Roll) Reset() {
 	*x = Roll{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14668,7 +14977,7 @@ func (x *Roll) String() string {
 func (*Roll) ProtoMessage() {}
 
 func (x *Roll) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14681,7 +14990,7 @@ func (x *Roll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Roll.ProtoReflect.Descriptor instead.
 func (*Roll) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{230}
 }
 
 func (x *Roll) GetEntries() []*RollEntry {
@@ -14785,7 +15094,7 @@ type Tally struct {
 
 func (x *Tally) Reset() {
 	*x = Tally{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14797,7 +15106,7 @@ func (x *Tally) String() string {
 func (*Tally) ProtoMessage() {}
 
 func (x *Tally) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14810,7 +15119,7 @@ func (x *Tally) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tally.ProtoReflect.Descriptor instead.
 func (*Tally) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{231}
 }
 
 func (x *Tally) GetCast() int64 {
@@ -14969,7 +15278,7 @@ type Ballot struct {
 
 func (x *Ballot) Reset() {
 	*x = Ballot{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14981,7 +15290,7 @@ func (x *Ballot) String() string {
 func (*Ballot) ProtoMessage() {}
 
 func (x *Ballot) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14994,7 +15303,7 @@ func (x *Ballot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ballot.ProtoReflect.Descriptor instead.
 func (*Ballot) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{227}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{232}
 }
 
 func (x *Ballot) GetProxyFor() string {
@@ -15046,7 +15355,7 @@ type Teller struct {
 
 func (x *Teller) Reset() {
 	*x = Teller{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15058,7 +15367,7 @@ func (x *Teller) String() string {
 func (*Teller) ProtoMessage() {}
 
 func (x *Teller) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15071,7 +15380,7 @@ func (x *Teller) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Teller.ProtoReflect.Descriptor instead.
 func (*Teller) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{228}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{233}
 }
 
 func (x *Teller) GetPerson() *Person {
@@ -15138,7 +15447,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15150,7 +15459,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15163,7 +15472,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{229}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{234}
 }
 
 func (x *Move) GetDo() string {
@@ -15340,7 +15649,7 @@ type Card struct {
 
 func (x *Card) Reset() {
 	*x = Card{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15352,7 +15661,7 @@ func (x *Card) String() string {
 func (*Card) ProtoMessage() {}
 
 func (x *Card) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15365,7 +15674,7 @@ func (x *Card) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Card.ProtoReflect.Descriptor instead.
 func (*Card) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{230}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{235}
 }
 
 func (x *Card) GetId() string {
@@ -15653,7 +15962,7 @@ type CardItem struct {
 
 func (x *CardItem) Reset() {
 	*x = CardItem{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15665,7 +15974,7 @@ func (x *CardItem) String() string {
 func (*CardItem) ProtoMessage() {}
 
 func (x *CardItem) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[231]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15678,7 +15987,7 @@ func (x *CardItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardItem.ProtoReflect.Descriptor instead.
 func (*CardItem) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{231}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{236}
 }
 
 func (x *CardItem) GetId() string {
@@ -15872,7 +16181,7 @@ type CardsRequest struct {
 
 func (x *CardsRequest) Reset() {
 	*x = CardsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15884,7 +16193,7 @@ func (x *CardsRequest) String() string {
 func (*CardsRequest) ProtoMessage() {}
 
 func (x *CardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[232]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15897,7 +16206,7 @@ func (x *CardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsRequest.ProtoReflect.Descriptor instead.
 func (*CardsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{232}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{237}
 }
 
 func (x *CardsRequest) GetRoom() string {
@@ -15965,7 +16274,7 @@ type CardsResponse struct {
 
 func (x *CardsResponse) Reset() {
 	*x = CardsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15977,7 +16286,7 @@ func (x *CardsResponse) String() string {
 func (*CardsResponse) ProtoMessage() {}
 
 func (x *CardsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[233]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15990,7 +16299,7 @@ func (x *CardsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsResponse.ProtoReflect.Descriptor instead.
 func (*CardsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{233}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{238}
 }
 
 func (x *CardsResponse) GetCards() []*Card {
@@ -16013,7 +16322,7 @@ type MinutesRequest struct {
 
 func (x *MinutesRequest) Reset() {
 	*x = MinutesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16025,7 +16334,7 @@ func (x *MinutesRequest) String() string {
 func (*MinutesRequest) ProtoMessage() {}
 
 func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[234]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16038,7 +16347,7 @@ func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesRequest.ProtoReflect.Descriptor instead.
 func (*MinutesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{234}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{239}
 }
 
 func (x *MinutesRequest) GetRoom() string {
@@ -16071,7 +16380,7 @@ type MinutesResponse struct {
 
 func (x *MinutesResponse) Reset() {
 	*x = MinutesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16083,7 +16392,7 @@ func (x *MinutesResponse) String() string {
 func (*MinutesResponse) ProtoMessage() {}
 
 func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[235]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16096,7 +16405,7 @@ func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesResponse.ProtoReflect.Descriptor instead.
 func (*MinutesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{235}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{240}
 }
 
 func (x *MinutesResponse) GetData() []byte {
@@ -16124,7 +16433,7 @@ type Mailbox struct {
 
 func (x *Mailbox) Reset() {
 	*x = Mailbox{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16136,7 +16445,7 @@ func (x *Mailbox) String() string {
 func (*Mailbox) ProtoMessage() {}
 
 func (x *Mailbox) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[236]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16149,7 +16458,7 @@ func (x *Mailbox) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mailbox.ProtoReflect.Descriptor instead.
 func (*Mailbox) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{236}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{241}
 }
 
 func (x *Mailbox) GetName() string {
@@ -16207,7 +16516,7 @@ type AddMailboxRequest struct {
 
 func (x *AddMailboxRequest) Reset() {
 	*x = AddMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16219,7 +16528,7 @@ func (x *AddMailboxRequest) String() string {
 func (*AddMailboxRequest) ProtoMessage() {}
 
 func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[237]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16232,7 +16541,7 @@ func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxRequest.ProtoReflect.Descriptor instead.
 func (*AddMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{237}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{242}
 }
 
 func (x *AddMailboxRequest) GetLink() string {
@@ -16272,7 +16581,7 @@ type AddMailboxResponse struct {
 
 func (x *AddMailboxResponse) Reset() {
 	*x = AddMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16284,7 +16593,7 @@ func (x *AddMailboxResponse) String() string {
 func (*AddMailboxResponse) ProtoMessage() {}
 
 func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[238]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16297,7 +16606,7 @@ func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxResponse.ProtoReflect.Descriptor instead.
 func (*AddMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{238}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{243}
 }
 
 func (x *AddMailboxResponse) GetMailbox() *Mailbox {
@@ -16316,7 +16625,7 @@ type ListMailboxesRequest struct {
 
 func (x *ListMailboxesRequest) Reset() {
 	*x = ListMailboxesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16328,7 +16637,7 @@ func (x *ListMailboxesRequest) String() string {
 func (*ListMailboxesRequest) ProtoMessage() {}
 
 func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[239]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16341,7 +16650,7 @@ func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{239}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{244}
 }
 
 func (x *ListMailboxesRequest) GetRoom() string {
@@ -16360,7 +16669,7 @@ type ListMailboxesResponse struct {
 
 func (x *ListMailboxesResponse) Reset() {
 	*x = ListMailboxesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16372,7 +16681,7 @@ func (x *ListMailboxesResponse) String() string {
 func (*ListMailboxesResponse) ProtoMessage() {}
 
 func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[240]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16385,7 +16694,7 @@ func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{240}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{245}
 }
 
 func (x *ListMailboxesResponse) GetMailboxes() []*Mailbox {
@@ -16406,7 +16715,7 @@ type RemoveMailboxRequest struct {
 
 func (x *RemoveMailboxRequest) Reset() {
 	*x = RemoveMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16418,7 +16727,7 @@ func (x *RemoveMailboxRequest) String() string {
 func (*RemoveMailboxRequest) ProtoMessage() {}
 
 func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[241]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16431,7 +16740,7 @@ func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{241}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{246}
 }
 
 func (x *RemoveMailboxRequest) GetRoom() string {
@@ -16456,7 +16765,7 @@ type RemoveMailboxResponse struct {
 
 func (x *RemoveMailboxResponse) Reset() {
 	*x = RemoveMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16468,7 +16777,7 @@ func (x *RemoveMailboxResponse) String() string {
 func (*RemoveMailboxResponse) ProtoMessage() {}
 
 func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[242]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16481,7 +16790,7 @@ func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{242}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{247}
 }
 
 type SettleRequest struct {
@@ -16499,7 +16808,7 @@ type SettleRequest struct {
 
 func (x *SettleRequest) Reset() {
 	*x = SettleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16511,7 +16820,7 @@ func (x *SettleRequest) String() string {
 func (*SettleRequest) ProtoMessage() {}
 
 func (x *SettleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[243]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16524,7 +16833,7 @@ func (x *SettleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleRequest.ProtoReflect.Descriptor instead.
 func (*SettleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{243}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{248}
 }
 
 func (x *SettleRequest) GetRoom() string {
@@ -16563,7 +16872,7 @@ type SettleResponse struct {
 
 func (x *SettleResponse) Reset() {
 	*x = SettleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16575,7 +16884,7 @@ func (x *SettleResponse) String() string {
 func (*SettleResponse) ProtoMessage() {}
 
 func (x *SettleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[244]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16588,7 +16897,7 @@ func (x *SettleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleResponse.ProtoReflect.Descriptor instead.
 func (*SettleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{244}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{249}
 }
 
 // MailboxLink lets people use a mailbox.
@@ -16607,7 +16916,7 @@ type MailboxLink struct {
 
 func (x *MailboxLink) Reset() {
 	*x = MailboxLink{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16619,7 +16928,7 @@ func (x *MailboxLink) String() string {
 func (*MailboxLink) ProtoMessage() {}
 
 func (x *MailboxLink) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[245]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16632,7 +16941,7 @@ func (x *MailboxLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLink.ProtoReflect.Descriptor instead.
 func (*MailboxLink) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{245}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{250}
 }
 
 func (x *MailboxLink) GetId() string {
@@ -16683,7 +16992,7 @@ type MailboxLimits struct {
 
 func (x *MailboxLimits) Reset() {
 	*x = MailboxLimits{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16695,7 +17004,7 @@ func (x *MailboxLimits) String() string {
 func (*MailboxLimits) ProtoMessage() {}
 
 func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[246]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16708,7 +17017,7 @@ func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLimits.ProtoReflect.Descriptor instead.
 func (*MailboxLimits) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{246}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{251}
 }
 
 func (x *MailboxLimits) GetBytes() int64 {
@@ -16737,7 +17046,7 @@ type MailboxStatus struct {
 
 func (x *MailboxStatus) Reset() {
 	*x = MailboxStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16749,7 +17058,7 @@ func (x *MailboxStatus) String() string {
 func (*MailboxStatus) ProtoMessage() {}
 
 func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[247]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16762,7 +17071,7 @@ func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxStatus.ProtoReflect.Descriptor instead.
 func (*MailboxStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{247}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{252}
 }
 
 func (x *MailboxStatus) GetLimits() *MailboxLimits {
@@ -16806,7 +17115,7 @@ type KeptRoom struct {
 
 func (x *KeptRoom) Reset() {
 	*x = KeptRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16818,7 +17127,7 @@ func (x *KeptRoom) String() string {
 func (*KeptRoom) ProtoMessage() {}
 
 func (x *KeptRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[248]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16831,7 +17140,7 @@ func (x *KeptRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptRoom.ProtoReflect.Descriptor instead.
 func (*KeptRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{248}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{253}
 }
 
 func (x *KeptRoom) GetId() string {
@@ -16934,7 +17243,7 @@ type NewMailboxLinkRequest struct {
 
 func (x *NewMailboxLinkRequest) Reset() {
 	*x = NewMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16946,7 +17255,7 @@ func (x *NewMailboxLinkRequest) String() string {
 func (*NewMailboxLinkRequest) ProtoMessage() {}
 
 func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[249]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16959,7 +17268,7 @@ func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{249}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{254}
 }
 
 func (x *NewMailboxLinkRequest) GetLabel() string {
@@ -16978,7 +17287,7 @@ type NewMailboxLinkResponse struct {
 
 func (x *NewMailboxLinkResponse) Reset() {
 	*x = NewMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16990,7 +17299,7 @@ func (x *NewMailboxLinkResponse) String() string {
 func (*NewMailboxLinkResponse) ProtoMessage() {}
 
 func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[250]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17003,7 +17312,7 @@ func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{250}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{255}
 }
 
 func (x *NewMailboxLinkResponse) GetLink() *MailboxLink {
@@ -17021,7 +17330,7 @@ type ListMailboxLinksRequest struct {
 
 func (x *ListMailboxLinksRequest) Reset() {
 	*x = ListMailboxLinksRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17033,7 +17342,7 @@ func (x *ListMailboxLinksRequest) String() string {
 func (*ListMailboxLinksRequest) ProtoMessage() {}
 
 func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[251]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17046,7 +17355,7 @@ func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{251}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{256}
 }
 
 type ListMailboxLinksResponse struct {
@@ -17058,7 +17367,7 @@ type ListMailboxLinksResponse struct {
 
 func (x *ListMailboxLinksResponse) Reset() {
 	*x = ListMailboxLinksResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17070,7 +17379,7 @@ func (x *ListMailboxLinksResponse) String() string {
 func (*ListMailboxLinksResponse) ProtoMessage() {}
 
 func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[252]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17083,7 +17392,7 @@ func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{252}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{257}
 }
 
 func (x *ListMailboxLinksResponse) GetLinks() []*MailboxLink {
@@ -17102,7 +17411,7 @@ type RevokeMailboxLinkRequest struct {
 
 func (x *RevokeMailboxLinkRequest) Reset() {
 	*x = RevokeMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[258]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17114,7 +17423,7 @@ func (x *RevokeMailboxLinkRequest) String() string {
 func (*RevokeMailboxLinkRequest) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[253]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[258]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17127,7 +17436,7 @@ func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{253}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{258}
 }
 
 func (x *RevokeMailboxLinkRequest) GetId() string {
@@ -17145,7 +17454,7 @@ type RevokeMailboxLinkResponse struct {
 
 func (x *RevokeMailboxLinkResponse) Reset() {
 	*x = RevokeMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[259]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17157,7 +17466,7 @@ func (x *RevokeMailboxLinkResponse) String() string {
 func (*RevokeMailboxLinkResponse) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[254]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[259]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17170,7 +17479,7 @@ func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{254}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{259}
 }
 
 type SetMailboxLimitsRequest struct {
@@ -17184,7 +17493,7 @@ type SetMailboxLimitsRequest struct {
 
 func (x *SetMailboxLimitsRequest) Reset() {
 	*x = SetMailboxLimitsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[260]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17196,7 +17505,7 @@ func (x *SetMailboxLimitsRequest) String() string {
 func (*SetMailboxLimitsRequest) ProtoMessage() {}
 
 func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[255]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[260]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17209,7 +17518,7 @@ func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsRequest.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{255}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{260}
 }
 
 func (x *SetMailboxLimitsRequest) GetRoom() string {
@@ -17234,7 +17543,7 @@ type SetMailboxLimitsResponse struct {
 
 func (x *SetMailboxLimitsResponse) Reset() {
 	*x = SetMailboxLimitsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[261]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17246,7 +17555,7 @@ func (x *SetMailboxLimitsResponse) String() string {
 func (*SetMailboxLimitsResponse) ProtoMessage() {}
 
 func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[256]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[261]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17259,7 +17568,7 @@ func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsResponse.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{256}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{261}
 }
 
 type DropKeptRoomRequest struct {
@@ -17271,7 +17580,7 @@ type DropKeptRoomRequest struct {
 
 func (x *DropKeptRoomRequest) Reset() {
 	*x = DropKeptRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[262]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17283,7 +17592,7 @@ func (x *DropKeptRoomRequest) String() string {
 func (*DropKeptRoomRequest) ProtoMessage() {}
 
 func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[257]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[262]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17296,7 +17605,7 @@ func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomRequest.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{257}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{262}
 }
 
 func (x *DropKeptRoomRequest) GetRoom() string {
@@ -17314,7 +17623,7 @@ type DropKeptRoomResponse struct {
 
 func (x *DropKeptRoomResponse) Reset() {
 	*x = DropKeptRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[258]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[263]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17326,7 +17635,7 @@ func (x *DropKeptRoomResponse) String() string {
 func (*DropKeptRoomResponse) ProtoMessage() {}
 
 func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[258]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[263]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17339,7 +17648,7 @@ func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomResponse.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{258}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{263}
 }
 
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
@@ -17517,7 +17826,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aVersion\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12 \n" +
 	"\ftime_unix_ms\x18\x02 \x01(\x03R\n" +
-	"timeUnixMs\"\xdf\x01\n" +
+	"timeUnixMs\"\xf7\x01\n" +
 	"\x06Change\x12\x10\n" +
 	"\x03who\x18\x01 \x01(\tR\x03who\x12\x10\n" +
 	"\x03old\x18\x02 \x01(\tR\x03old\x12\x10\n" +
@@ -17530,7 +17839,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05phone\x18\b \x01(\bR\x05phone\x12\x14\n" +
 	"\x05moved\x18\t \x01(\bR\x05moved\x12\x16\n" +
 	"\x06lapsed\x18\n" +
-	" \x01(\bR\x06lapsed\"\x83\x02\n" +
+	" \x01(\bR\x06lapsed\x12\x16\n" +
+	"\x06keeper\x18\v \x01(\bR\x06keeper\"\x83\x02\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +
@@ -17545,7 +17855,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	" \x01(\bR\brecorded\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\xe5\f\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\x82\r\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -17597,7 +17907,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tcontinues\x18, \x03(\tR\tcontinues\x12#\n" +
 	"\rearlier_total\x18- \x01(\x04R\fearlierTotal\x12\x1c\n" +
 	"\tsuccessor\x18. \x01(\tR\tsuccessor\x12\x1b\n" +
-	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\"\x83\x02\n" +
+	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\x12\x1b\n" +
+	"\tkept_here\x180 \x01(\bR\bkeptHere\"\x83\x02\n" +
 	"\x05Offer\x12\x1c\n" +
 	"\tsuccessor\x18\x01 \x01(\tR\tsuccessor\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\tR\x02by\x12\x19\n" +
@@ -18098,7 +18409,26 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"candidates\"N\n" +
 	"\x12ConfirmLinkRequest\x128\n" +
 	"\tcandidate\x18\x01 \x01(\v2\x1a.tertulia.v1.LinkCandidateR\tcandidate\"\x15\n" +
-	"\x13ConfirmLinkResponse\"\x10\n" +
+	"\x13ConfirmLinkResponse\"N\n" +
+	"\x10KeepGoingRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
+	"\x02on\x18\x02 \x01(\bR\x02on\x12\x16\n" +
+	"\x06settle\x18\x03 \x01(\bR\x06settle\"C\n" +
+	"\x11KeepGoingResponse\x12.\n" +
+	"\akeeping\x18\x01 \x01(\v2\x14.tertulia.v1.KeepingR\akeeping\"'\n" +
+	"\x11GetKeepingRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\"D\n" +
+	"\x12GetKeepingResponse\x12.\n" +
+	"\akeeping\x18\x01 \x01(\v2\x14.tertulia.v1.KeepingR\akeeping\"\xbf\x01\n" +
+	"\aKeeping\x12\x0e\n" +
+	"\x02on\x18\x01 \x01(\bR\x02on\x12\x18\n" +
+	"\asettles\x18\x02 \x01(\bR\asettles\x12!\n" +
+	"\fholds_direct\x18\x03 \x01(\bR\vholdsDirect\x12\x1d\n" +
+	"\n" +
+	"file_bytes\x18\x04 \x01(\x03R\tfileBytes\x12\x14\n" +
+	"\x05scope\x18\x05 \x01(\tR\x05scope\x12\x1a\n" +
+	"\binternet\x18\x06 \x01(\tR\binternet\x12\x16\n" +
+	"\x06others\x18\a \x03(\tR\x06others\"\x10\n" +
 	"\x0eDevicesRequest\"@\n" +
 	"\x0fDevicesResponse\x12-\n" +
 	"\adevices\x18\x01 \x03(\v2\x13.tertulia.v1.DeviceR\adevices\"-\n" +
@@ -18726,14 +19056,17 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"SendStream\x12\x1e.tertulia.v1.SendStreamRequest\x1a\x1f.tertulia.v1.SendStreamResponse(\x010\x012\xaf\x01\n" +
 	"\fTimerService\x12G\n" +
 	"\bSetTimer\x12\x1c.tertulia.v1.SetTimerRequest\x1a\x1d.tertulia.v1.SetTimerResponse\x12V\n" +
-	"\rIgnoringTimer\x12!.tertulia.v1.IgnoringTimerRequest\x1a\".tertulia.v1.IgnoringTimerResponse2\xba\x03\n" +
+	"\rIgnoringTimer\x12!.tertulia.v1.IgnoringTimerRequest\x1a\".tertulia.v1.IgnoringTimerResponse2\xd5\x04\n" +
 	"\x0fExtendedService\x12S\n" +
 	"\fContinueRoom\x12 .tertulia.v1.ContinueRoomRequest\x1a!.tertulia.v1.ContinueRoomResponse\x12M\n" +
 	"\n" +
 	"FollowRoom\x12\x1e.tertulia.v1.FollowRoomRequest\x1a\x1f.tertulia.v1.FollowRoomResponse\x12V\n" +
 	"\rSyncWorkspace\x12!.tertulia.v1.SyncWorkspaceRequest\x1a\".tertulia.v1.SyncWorkspaceResponse\x12Y\n" +
 	"\x0eLinkCandidates\x12\".tertulia.v1.LinkCandidatesRequest\x1a#.tertulia.v1.LinkCandidatesResponse\x12P\n" +
-	"\vConfirmLink\x12\x1f.tertulia.v1.ConfirmLinkRequest\x1a .tertulia.v1.ConfirmLinkResponse2\xaf\x01\n" +
+	"\vConfirmLink\x12\x1f.tertulia.v1.ConfirmLinkRequest\x1a .tertulia.v1.ConfirmLinkResponse\x12J\n" +
+	"\tKeepGoing\x12\x1d.tertulia.v1.KeepGoingRequest\x1a\x1e.tertulia.v1.KeepGoingResponse\x12M\n" +
+	"\n" +
+	"GetKeeping\x12\x1e.tertulia.v1.GetKeepingRequest\x1a\x1f.tertulia.v1.GetKeepingResponse2\xaf\x01\n" +
 	"\x0fInternetService\x12P\n" +
 	"\vSetInternet\x12\x1f.tertulia.v1.SetInternetRequest\x1a .tertulia.v1.SetInternetResponse\x12J\n" +
 	"\tLinkReach\x12\x1d.tertulia.v1.LinkReachRequest\x1a\x1e.tertulia.v1.LinkReachResponse2\xd6\x01\n" +
@@ -18768,7 +19101,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 264)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 269)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                      // 0: tertulia.v1.Error
 	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
@@ -18928,112 +19261,117 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*LinkCandidatesResponse)(nil),     // 155: tertulia.v1.LinkCandidatesResponse
 	(*ConfirmLinkRequest)(nil),         // 156: tertulia.v1.ConfirmLinkRequest
 	(*ConfirmLinkResponse)(nil),        // 157: tertulia.v1.ConfirmLinkResponse
-	(*DevicesRequest)(nil),             // 158: tertulia.v1.DevicesRequest
-	(*DevicesResponse)(nil),            // 159: tertulia.v1.DevicesResponse
-	(*LinkCodeRequest)(nil),            // 160: tertulia.v1.LinkCodeRequest
-	(*LinkCodeResponse)(nil),           // 161: tertulia.v1.LinkCodeResponse
-	(*LinkDeviceRequest)(nil),          // 162: tertulia.v1.LinkDeviceRequest
-	(*LinkDeviceResponse)(nil),         // 163: tertulia.v1.LinkDeviceResponse
-	(*RemoveDeviceRequest)(nil),        // 164: tertulia.v1.RemoveDeviceRequest
-	(*RemoveDeviceResponse)(nil),       // 165: tertulia.v1.RemoveDeviceResponse
-	(*OpenGrant)(nil),                  // 166: tertulia.v1.OpenGrant
-	(*GrantRequest)(nil),               // 167: tertulia.v1.GrantRequest
-	(*GrantResponse)(nil),              // 168: tertulia.v1.GrantResponse
-	(*ListGrantsRequest)(nil),          // 169: tertulia.v1.ListGrantsRequest
-	(*ListGrantsResponse)(nil),         // 170: tertulia.v1.ListGrantsResponse
-	(*RevokeGrantRequest)(nil),         // 171: tertulia.v1.RevokeGrantRequest
-	(*RevokeGrantResponse)(nil),        // 172: tertulia.v1.RevokeGrantResponse
-	(*StatusRequest)(nil),              // 173: tertulia.v1.StatusRequest
-	(*StatusResponse)(nil),             // 174: tertulia.v1.StatusResponse
-	(*Announcements)(nil),              // 175: tertulia.v1.Announcements
-	(*Warning)(nil),                    // 176: tertulia.v1.Warning
-	(*ViewRequest)(nil),                // 177: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),               // 178: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),             // 179: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),            // 180: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),                // 181: tertulia.v1.PageRequest
-	(*PageResponse)(nil),               // 182: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),               // 183: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),              // 184: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),              // 185: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),             // 186: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),         // 187: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),        // 188: tertulia.v1.SetUsernameResponse
-	(*SetPortraitRequest)(nil),         // 189: tertulia.v1.SetPortraitRequest
-	(*SetPortraitResponse)(nil),        // 190: tertulia.v1.SetPortraitResponse
-	(*PortraitRequest)(nil),            // 191: tertulia.v1.PortraitRequest
-	(*PortraitResponse)(nil),           // 192: tertulia.v1.PortraitResponse
-	(*PortraitInfo)(nil),               // 193: tertulia.v1.PortraitInfo
-	(*MarkReadRequest)(nil),            // 194: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),           // 195: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),              // 196: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),             // 197: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),              // 198: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),             // 199: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),              // 200: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),             // 201: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),              // 202: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),             // 203: tertulia.v1.BackupResponse
-	(*PhoneAddress)(nil),               // 204: tertulia.v1.PhoneAddress
-	(*Visitor)(nil),                    // 205: tertulia.v1.Visitor
-	(*OpenPhonesRequest)(nil),          // 206: tertulia.v1.OpenPhonesRequest
-	(*OpenPhonesResponse)(nil),         // 207: tertulia.v1.OpenPhonesResponse
-	(*ListPhoneAddressesRequest)(nil),  // 208: tertulia.v1.ListPhoneAddressesRequest
-	(*ListPhoneAddressesResponse)(nil), // 209: tertulia.v1.ListPhoneAddressesResponse
-	(*RevokePhonesRequest)(nil),        // 210: tertulia.v1.RevokePhonesRequest
-	(*RevokePhonesResponse)(nil),       // 211: tertulia.v1.RevokePhonesResponse
-	(*Claim)(nil),                      // 212: tertulia.v1.Claim
-	(*ConfirmClaimRequest)(nil),        // 213: tertulia.v1.ConfirmClaimRequest
-	(*ConfirmClaimResponse)(nil),       // 214: tertulia.v1.ConfirmClaimResponse
-	(*SignOutRequest)(nil),             // 215: tertulia.v1.SignOutRequest
-	(*SignOutResponse)(nil),            // 216: tertulia.v1.SignOutResponse
-	(*RefuseClaimRequest)(nil),         // 217: tertulia.v1.RefuseClaimRequest
-	(*RefuseClaimResponse)(nil),        // 218: tertulia.v1.RefuseClaimResponse
-	(*MergePeopleRequest)(nil),         // 219: tertulia.v1.MergePeopleRequest
-	(*MergePeopleResponse)(nil),        // 220: tertulia.v1.MergePeopleResponse
-	(*OfferInstallersRequest)(nil),     // 221: tertulia.v1.OfferInstallersRequest
-	(*OfferInstallersResponse)(nil),    // 222: tertulia.v1.OfferInstallersResponse
-	(*CardSpec)(nil),                   // 223: tertulia.v1.CardSpec
-	(*RollEntry)(nil),                  // 224: tertulia.v1.RollEntry
-	(*Roll)(nil),                       // 225: tertulia.v1.Roll
-	(*Tally)(nil),                      // 226: tertulia.v1.Tally
-	(*Ballot)(nil),                     // 227: tertulia.v1.Ballot
-	(*Teller)(nil),                     // 228: tertulia.v1.Teller
-	(*Move)(nil),                       // 229: tertulia.v1.Move
-	(*Card)(nil),                       // 230: tertulia.v1.Card
-	(*CardItem)(nil),                   // 231: tertulia.v1.CardItem
-	(*CardsRequest)(nil),               // 232: tertulia.v1.CardsRequest
-	(*CardsResponse)(nil),              // 233: tertulia.v1.CardsResponse
-	(*MinutesRequest)(nil),             // 234: tertulia.v1.MinutesRequest
-	(*MinutesResponse)(nil),            // 235: tertulia.v1.MinutesResponse
-	(*Mailbox)(nil),                    // 236: tertulia.v1.Mailbox
-	(*AddMailboxRequest)(nil),          // 237: tertulia.v1.AddMailboxRequest
-	(*AddMailboxResponse)(nil),         // 238: tertulia.v1.AddMailboxResponse
-	(*ListMailboxesRequest)(nil),       // 239: tertulia.v1.ListMailboxesRequest
-	(*ListMailboxesResponse)(nil),      // 240: tertulia.v1.ListMailboxesResponse
-	(*RemoveMailboxRequest)(nil),       // 241: tertulia.v1.RemoveMailboxRequest
-	(*RemoveMailboxResponse)(nil),      // 242: tertulia.v1.RemoveMailboxResponse
-	(*SettleRequest)(nil),              // 243: tertulia.v1.SettleRequest
-	(*SettleResponse)(nil),             // 244: tertulia.v1.SettleResponse
-	(*MailboxLink)(nil),                // 245: tertulia.v1.MailboxLink
-	(*MailboxLimits)(nil),              // 246: tertulia.v1.MailboxLimits
-	(*MailboxStatus)(nil),              // 247: tertulia.v1.MailboxStatus
-	(*KeptRoom)(nil),                   // 248: tertulia.v1.KeptRoom
-	(*NewMailboxLinkRequest)(nil),      // 249: tertulia.v1.NewMailboxLinkRequest
-	(*NewMailboxLinkResponse)(nil),     // 250: tertulia.v1.NewMailboxLinkResponse
-	(*ListMailboxLinksRequest)(nil),    // 251: tertulia.v1.ListMailboxLinksRequest
-	(*ListMailboxLinksResponse)(nil),   // 252: tertulia.v1.ListMailboxLinksResponse
-	(*RevokeMailboxLinkRequest)(nil),   // 253: tertulia.v1.RevokeMailboxLinkRequest
-	(*RevokeMailboxLinkResponse)(nil),  // 254: tertulia.v1.RevokeMailboxLinkResponse
-	(*SetMailboxLimitsRequest)(nil),    // 255: tertulia.v1.SetMailboxLimitsRequest
-	(*SetMailboxLimitsResponse)(nil),   // 256: tertulia.v1.SetMailboxLimitsResponse
-	(*DropKeptRoomRequest)(nil),        // 257: tertulia.v1.DropKeptRoomRequest
-	(*DropKeptRoomResponse)(nil),       // 258: tertulia.v1.DropKeptRoomResponse
-	nil,                                // 259: tertulia.v1.Workspace.DraftsEntry
-	nil,                                // 260: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                                // 261: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                                // 262: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                                // 263: tertulia.v1.ChangesResponse.RoomsEntry
+	(*KeepGoingRequest)(nil),           // 158: tertulia.v1.KeepGoingRequest
+	(*KeepGoingResponse)(nil),          // 159: tertulia.v1.KeepGoingResponse
+	(*GetKeepingRequest)(nil),          // 160: tertulia.v1.GetKeepingRequest
+	(*GetKeepingResponse)(nil),         // 161: tertulia.v1.GetKeepingResponse
+	(*Keeping)(nil),                    // 162: tertulia.v1.Keeping
+	(*DevicesRequest)(nil),             // 163: tertulia.v1.DevicesRequest
+	(*DevicesResponse)(nil),            // 164: tertulia.v1.DevicesResponse
+	(*LinkCodeRequest)(nil),            // 165: tertulia.v1.LinkCodeRequest
+	(*LinkCodeResponse)(nil),           // 166: tertulia.v1.LinkCodeResponse
+	(*LinkDeviceRequest)(nil),          // 167: tertulia.v1.LinkDeviceRequest
+	(*LinkDeviceResponse)(nil),         // 168: tertulia.v1.LinkDeviceResponse
+	(*RemoveDeviceRequest)(nil),        // 169: tertulia.v1.RemoveDeviceRequest
+	(*RemoveDeviceResponse)(nil),       // 170: tertulia.v1.RemoveDeviceResponse
+	(*OpenGrant)(nil),                  // 171: tertulia.v1.OpenGrant
+	(*GrantRequest)(nil),               // 172: tertulia.v1.GrantRequest
+	(*GrantResponse)(nil),              // 173: tertulia.v1.GrantResponse
+	(*ListGrantsRequest)(nil),          // 174: tertulia.v1.ListGrantsRequest
+	(*ListGrantsResponse)(nil),         // 175: tertulia.v1.ListGrantsResponse
+	(*RevokeGrantRequest)(nil),         // 176: tertulia.v1.RevokeGrantRequest
+	(*RevokeGrantResponse)(nil),        // 177: tertulia.v1.RevokeGrantResponse
+	(*StatusRequest)(nil),              // 178: tertulia.v1.StatusRequest
+	(*StatusResponse)(nil),             // 179: tertulia.v1.StatusResponse
+	(*Announcements)(nil),              // 180: tertulia.v1.Announcements
+	(*Warning)(nil),                    // 181: tertulia.v1.Warning
+	(*ViewRequest)(nil),                // 182: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),               // 183: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),             // 184: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),            // 185: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),                // 186: tertulia.v1.PageRequest
+	(*PageResponse)(nil),               // 187: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),               // 188: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),              // 189: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),              // 190: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),             // 191: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),         // 192: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),        // 193: tertulia.v1.SetUsernameResponse
+	(*SetPortraitRequest)(nil),         // 194: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),        // 195: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),            // 196: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),           // 197: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),               // 198: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),            // 199: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),           // 200: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),              // 201: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),             // 202: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),              // 203: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),             // 204: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),              // 205: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),             // 206: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),              // 207: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),             // 208: tertulia.v1.BackupResponse
+	(*PhoneAddress)(nil),               // 209: tertulia.v1.PhoneAddress
+	(*Visitor)(nil),                    // 210: tertulia.v1.Visitor
+	(*OpenPhonesRequest)(nil),          // 211: tertulia.v1.OpenPhonesRequest
+	(*OpenPhonesResponse)(nil),         // 212: tertulia.v1.OpenPhonesResponse
+	(*ListPhoneAddressesRequest)(nil),  // 213: tertulia.v1.ListPhoneAddressesRequest
+	(*ListPhoneAddressesResponse)(nil), // 214: tertulia.v1.ListPhoneAddressesResponse
+	(*RevokePhonesRequest)(nil),        // 215: tertulia.v1.RevokePhonesRequest
+	(*RevokePhonesResponse)(nil),       // 216: tertulia.v1.RevokePhonesResponse
+	(*Claim)(nil),                      // 217: tertulia.v1.Claim
+	(*ConfirmClaimRequest)(nil),        // 218: tertulia.v1.ConfirmClaimRequest
+	(*ConfirmClaimResponse)(nil),       // 219: tertulia.v1.ConfirmClaimResponse
+	(*SignOutRequest)(nil),             // 220: tertulia.v1.SignOutRequest
+	(*SignOutResponse)(nil),            // 221: tertulia.v1.SignOutResponse
+	(*RefuseClaimRequest)(nil),         // 222: tertulia.v1.RefuseClaimRequest
+	(*RefuseClaimResponse)(nil),        // 223: tertulia.v1.RefuseClaimResponse
+	(*MergePeopleRequest)(nil),         // 224: tertulia.v1.MergePeopleRequest
+	(*MergePeopleResponse)(nil),        // 225: tertulia.v1.MergePeopleResponse
+	(*OfferInstallersRequest)(nil),     // 226: tertulia.v1.OfferInstallersRequest
+	(*OfferInstallersResponse)(nil),    // 227: tertulia.v1.OfferInstallersResponse
+	(*CardSpec)(nil),                   // 228: tertulia.v1.CardSpec
+	(*RollEntry)(nil),                  // 229: tertulia.v1.RollEntry
+	(*Roll)(nil),                       // 230: tertulia.v1.Roll
+	(*Tally)(nil),                      // 231: tertulia.v1.Tally
+	(*Ballot)(nil),                     // 232: tertulia.v1.Ballot
+	(*Teller)(nil),                     // 233: tertulia.v1.Teller
+	(*Move)(nil),                       // 234: tertulia.v1.Move
+	(*Card)(nil),                       // 235: tertulia.v1.Card
+	(*CardItem)(nil),                   // 236: tertulia.v1.CardItem
+	(*CardsRequest)(nil),               // 237: tertulia.v1.CardsRequest
+	(*CardsResponse)(nil),              // 238: tertulia.v1.CardsResponse
+	(*MinutesRequest)(nil),             // 239: tertulia.v1.MinutesRequest
+	(*MinutesResponse)(nil),            // 240: tertulia.v1.MinutesResponse
+	(*Mailbox)(nil),                    // 241: tertulia.v1.Mailbox
+	(*AddMailboxRequest)(nil),          // 242: tertulia.v1.AddMailboxRequest
+	(*AddMailboxResponse)(nil),         // 243: tertulia.v1.AddMailboxResponse
+	(*ListMailboxesRequest)(nil),       // 244: tertulia.v1.ListMailboxesRequest
+	(*ListMailboxesResponse)(nil),      // 245: tertulia.v1.ListMailboxesResponse
+	(*RemoveMailboxRequest)(nil),       // 246: tertulia.v1.RemoveMailboxRequest
+	(*RemoveMailboxResponse)(nil),      // 247: tertulia.v1.RemoveMailboxResponse
+	(*SettleRequest)(nil),              // 248: tertulia.v1.SettleRequest
+	(*SettleResponse)(nil),             // 249: tertulia.v1.SettleResponse
+	(*MailboxLink)(nil),                // 250: tertulia.v1.MailboxLink
+	(*MailboxLimits)(nil),              // 251: tertulia.v1.MailboxLimits
+	(*MailboxStatus)(nil),              // 252: tertulia.v1.MailboxStatus
+	(*KeptRoom)(nil),                   // 253: tertulia.v1.KeptRoom
+	(*NewMailboxLinkRequest)(nil),      // 254: tertulia.v1.NewMailboxLinkRequest
+	(*NewMailboxLinkResponse)(nil),     // 255: tertulia.v1.NewMailboxLinkResponse
+	(*ListMailboxLinksRequest)(nil),    // 256: tertulia.v1.ListMailboxLinksRequest
+	(*ListMailboxLinksResponse)(nil),   // 257: tertulia.v1.ListMailboxLinksResponse
+	(*RevokeMailboxLinkRequest)(nil),   // 258: tertulia.v1.RevokeMailboxLinkRequest
+	(*RevokeMailboxLinkResponse)(nil),  // 259: tertulia.v1.RevokeMailboxLinkResponse
+	(*SetMailboxLimitsRequest)(nil),    // 260: tertulia.v1.SetMailboxLimitsRequest
+	(*SetMailboxLimitsResponse)(nil),   // 261: tertulia.v1.SetMailboxLimitsResponse
+	(*DropKeptRoomRequest)(nil),        // 262: tertulia.v1.DropKeptRoomRequest
+	(*DropKeptRoomResponse)(nil),       // 263: tertulia.v1.DropKeptRoomResponse
+	nil,                                // 264: tertulia.v1.Workspace.DraftsEntry
+	nil,                                // 265: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 266: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 267: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 268: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
@@ -19044,7 +19382,7 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	4,   // 5: tertulia.v1.Message.file:type_name -> tertulia.v1.File
 	41,  // 6: tertulia.v1.Message.earlier_readers:type_name -> tertulia.v1.Person
 	41,  // 7: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
-	230, // 8: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
+	235, // 8: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
 	3,   // 9: tertulia.v1.Message.link_preview:type_name -> tertulia.v1.LinkPreview
 	15,  // 10: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
 	16,  // 11: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
@@ -19064,11 +19402,11 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	40,  // 25: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
 	40,  // 26: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
 	41,  // 27: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	236, // 28: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
-	212, // 29: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
+	241, // 28: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	217, // 29: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
 	31,  // 30: tertulia.v1.RoomInfo.offers:type_name -> tertulia.v1.Offer
 	30,  // 31: tertulia.v1.ContinueRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	259, // 32: tertulia.v1.Workspace.drafts:type_name -> tertulia.v1.Workspace.DraftsEntry
+	264, // 32: tertulia.v1.Workspace.drafts:type_name -> tertulia.v1.Workspace.DraftsEntry
 	36,  // 33: tertulia.v1.Workspace.folders:type_name -> tertulia.v1.RoomFolder
 	35,  // 34: tertulia.v1.SyncWorkspaceRequest.base:type_name -> tertulia.v1.Workspace
 	35,  // 35: tertulia.v1.SyncWorkspaceRequest.edited:type_name -> tertulia.v1.Workspace
@@ -19076,13 +19414,13 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	30,  // 37: tertulia.v1.FollowRoomResponse.room:type_name -> tertulia.v1.RoomInfo
 	41,  // 38: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
 	41,  // 39: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	260, // 40: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	265, // 40: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
 	50,  // 41: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
 	45,  // 42: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
 	46,  // 43: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	261, // 44: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	223, // 45: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	229, // 46: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	266, // 44: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	228, // 45: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	234, // 46: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
 	3,   // 47: tertulia.v1.SendMessageRequest.link_preview:type_name -> tertulia.v1.LinkPreview
 	54,  // 48: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
 	60,  // 49: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
@@ -19120,262 +19458,268 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	29,  // 81: tertulia.v1.Device.groups:type_name -> tertulia.v1.Progress
 	153, // 82: tertulia.v1.LinkCandidatesResponse.candidates:type_name -> tertulia.v1.LinkCandidate
 	153, // 83: tertulia.v1.ConfirmLinkRequest.candidate:type_name -> tertulia.v1.LinkCandidate
-	152, // 84: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	166, // 85: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	166, // 86: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	48,  // 87: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	51,  // 88: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	262, // 89: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	49,  // 90: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	176, // 91: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	247, // 92: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
-	175, // 93: tertulia.v1.StatusResponse.announcements:type_name -> tertulia.v1.Announcements
-	30,  // 94: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	48,  // 95: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	193, // 96: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	41,  // 97: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	176, // 98: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	263, // 99: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	2,   // 100: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 101: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 102: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	30,  // 103: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	28,  // 104: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	205, // 105: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
-	41,  // 106: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	204, // 107: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	204, // 108: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	224, // 109: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
-	41,  // 110: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
-	224, // 111: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
-	227, // 112: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
-	228, // 113: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
-	41,  // 114: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
-	227, // 115: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
-	227, // 116: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
-	41,  // 117: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
-	224, // 118: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
-	223, // 119: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	41,  // 120: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	231, // 121: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	41,  // 122: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	41,  // 123: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	225, // 124: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
-	226, // 125: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
-	41,  // 126: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	41,  // 127: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	230, // 128: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	236, // 129: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	236, // 130: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	246, // 131: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	248, // 132: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	246, // 133: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	245, // 134: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	245, // 135: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	246, // 136: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	52,  // 137: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	54,  // 138: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	56,  // 139: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	5,   // 140: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	7,   // 141: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	9,   // 142: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	23,  // 143: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	62,  // 144: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	66,  // 145: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	68,  // 146: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	70,  // 147: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	72,  // 148: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	75,  // 149: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	93,  // 150: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	105, // 151: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	95,  // 152: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	103, // 153: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	97,  // 154: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	99,  // 155: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	101, // 156: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	107, // 157: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	109, // 158: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	111, // 159: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	113, // 160: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	115, // 161: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	11,  // 162: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	13,  // 163: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	19,  // 164: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	21,  // 165: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	117, // 166: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	119, // 167: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	121, // 168: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	123, // 169: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	125, // 170: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	127, // 171: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	141, // 172: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	143, // 173: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	145, // 174: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	148, // 175: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	150, // 176: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	158, // 177: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	160, // 178: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	162, // 179: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	164, // 180: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	167, // 181: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	169, // 182: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	171, // 183: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	173, // 184: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	177, // 185: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	179, // 186: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	181, // 187: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	183, // 188: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	185, // 189: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	187, // 190: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	189, // 191: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	191, // 192: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	194, // 193: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	82,  // 194: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	78,  // 195: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	80,  // 196: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	84,  // 197: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	86,  // 198: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	88,  // 199: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	91,  // 200: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	202, // 201: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	196, // 202: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	198, // 203: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	200, // 204: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	206, // 205: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	208, // 206: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	210, // 207: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	221, // 208: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	213, // 209: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
-	217, // 210: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
-	219, // 211: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
-	215, // 212: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
-	58,  // 213: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
-	133, // 214: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
-	139, // 215: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
-	32,  // 216: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
-	34,  // 217: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
-	37,  // 218: tertulia.v1.ExtendedService.SyncWorkspace:input_type -> tertulia.v1.SyncWorkspaceRequest
-	154, // 219: tertulia.v1.ExtendedService.LinkCandidates:input_type -> tertulia.v1.LinkCandidatesRequest
-	156, // 220: tertulia.v1.ExtendedService.ConfirmLink:input_type -> tertulia.v1.ConfirmLinkRequest
-	135, // 221: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
-	137, // 222: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
-	129, // 223: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
-	131, // 224: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
-	232, // 225: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	234, // 226: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	237, // 227: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	239, // 228: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	241, // 229: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	243, // 230: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	249, // 231: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	251, // 232: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	253, // 233: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	255, // 234: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	257, // 235: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	53,  // 236: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	55,  // 237: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	57,  // 238: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	6,   // 239: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	8,   // 240: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	10,  // 241: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	24,  // 242: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	65,  // 243: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	67,  // 244: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	69,  // 245: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	71,  // 246: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	74,  // 247: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	76,  // 248: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	94,  // 249: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	106, // 250: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	96,  // 251: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	104, // 252: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	98,  // 253: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	100, // 254: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	102, // 255: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	108, // 256: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	110, // 257: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	112, // 258: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	114, // 259: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	116, // 260: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	12,  // 261: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	14,  // 262: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	20,  // 263: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	22,  // 264: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	118, // 265: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	120, // 266: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	122, // 267: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	124, // 268: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	126, // 269: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	128, // 270: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	142, // 271: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	144, // 272: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	146, // 273: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	149, // 274: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	151, // 275: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	159, // 276: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	161, // 277: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	163, // 278: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	165, // 279: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	168, // 280: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	170, // 281: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	172, // 282: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	174, // 283: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	178, // 284: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	180, // 285: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	182, // 286: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	184, // 287: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	186, // 288: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	188, // 289: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	190, // 290: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	192, // 291: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	195, // 292: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	83,  // 293: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	79,  // 294: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	81,  // 295: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	85,  // 296: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	87,  // 297: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	89,  // 298: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	92,  // 299: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	203, // 300: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	197, // 301: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	199, // 302: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	201, // 303: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	207, // 304: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	209, // 305: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	211, // 306: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	222, // 307: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	214, // 308: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
-	218, // 309: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
-	220, // 310: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
-	216, // 311: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
-	59,  // 312: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
-	134, // 313: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
-	140, // 314: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
-	33,  // 315: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
-	39,  // 316: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
-	38,  // 317: tertulia.v1.ExtendedService.SyncWorkspace:output_type -> tertulia.v1.SyncWorkspaceResponse
-	155, // 318: tertulia.v1.ExtendedService.LinkCandidates:output_type -> tertulia.v1.LinkCandidatesResponse
-	157, // 319: tertulia.v1.ExtendedService.ConfirmLink:output_type -> tertulia.v1.ConfirmLinkResponse
-	136, // 320: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
-	138, // 321: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
-	130, // 322: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
-	132, // 323: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
-	233, // 324: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	235, // 325: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	238, // 326: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	240, // 327: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	242, // 328: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	244, // 329: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	250, // 330: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	252, // 331: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	254, // 332: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	256, // 333: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	258, // 334: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	236, // [236:335] is the sub-list for method output_type
-	137, // [137:236] is the sub-list for method input_type
-	137, // [137:137] is the sub-list for extension type_name
-	137, // [137:137] is the sub-list for extension extendee
-	0,   // [0:137] is the sub-list for field type_name
+	162, // 84: tertulia.v1.KeepGoingResponse.keeping:type_name -> tertulia.v1.Keeping
+	162, // 85: tertulia.v1.GetKeepingResponse.keeping:type_name -> tertulia.v1.Keeping
+	152, // 86: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	171, // 87: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	171, // 88: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	48,  // 89: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	51,  // 90: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	267, // 91: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	49,  // 92: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	181, // 93: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	252, // 94: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	180, // 95: tertulia.v1.StatusResponse.announcements:type_name -> tertulia.v1.Announcements
+	30,  // 96: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	48,  // 97: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	198, // 98: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	41,  // 99: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	181, // 100: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	268, // 101: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	2,   // 102: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 103: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 104: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	30,  // 105: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	28,  // 106: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	210, // 107: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	41,  // 108: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	209, // 109: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	209, // 110: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	229, // 111: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
+	41,  // 112: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
+	229, // 113: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
+	232, // 114: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
+	233, // 115: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
+	41,  // 116: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
+	232, // 117: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
+	232, // 118: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
+	41,  // 119: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
+	229, // 120: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
+	228, // 121: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	41,  // 122: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	236, // 123: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	41,  // 124: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	41,  // 125: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	230, // 126: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
+	231, // 127: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
+	41,  // 128: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	41,  // 129: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	235, // 130: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	241, // 131: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	241, // 132: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	251, // 133: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	253, // 134: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	251, // 135: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	250, // 136: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	250, // 137: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	251, // 138: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	52,  // 139: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	54,  // 140: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	56,  // 141: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	5,   // 142: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	7,   // 143: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	9,   // 144: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	23,  // 145: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	62,  // 146: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	66,  // 147: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	68,  // 148: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	70,  // 149: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	72,  // 150: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	75,  // 151: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	93,  // 152: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	105, // 153: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	95,  // 154: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	103, // 155: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	97,  // 156: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	99,  // 157: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	101, // 158: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	107, // 159: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	109, // 160: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	111, // 161: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	113, // 162: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	115, // 163: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	11,  // 164: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	13,  // 165: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	19,  // 166: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	21,  // 167: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	117, // 168: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	119, // 169: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	121, // 170: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	123, // 171: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	125, // 172: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	127, // 173: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	141, // 174: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	143, // 175: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	145, // 176: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	148, // 177: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	150, // 178: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	163, // 179: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	165, // 180: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	167, // 181: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	169, // 182: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	172, // 183: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	174, // 184: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	176, // 185: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	178, // 186: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	182, // 187: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	184, // 188: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	186, // 189: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	188, // 190: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	190, // 191: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	192, // 192: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	194, // 193: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	196, // 194: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	199, // 195: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	82,  // 196: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	78,  // 197: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	80,  // 198: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	84,  // 199: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	86,  // 200: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	88,  // 201: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	91,  // 202: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	207, // 203: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	201, // 204: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	203, // 205: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	205, // 206: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	211, // 207: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	213, // 208: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	215, // 209: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	226, // 210: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	218, // 211: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	222, // 212: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	224, // 213: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	220, // 214: tertulia.v1.SignOutService.SignOut:input_type -> tertulia.v1.SignOutRequest
+	58,  // 215: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
+	133, // 216: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
+	139, // 217: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
+	32,  // 218: tertulia.v1.ExtendedService.ContinueRoom:input_type -> tertulia.v1.ContinueRoomRequest
+	34,  // 219: tertulia.v1.ExtendedService.FollowRoom:input_type -> tertulia.v1.FollowRoomRequest
+	37,  // 220: tertulia.v1.ExtendedService.SyncWorkspace:input_type -> tertulia.v1.SyncWorkspaceRequest
+	154, // 221: tertulia.v1.ExtendedService.LinkCandidates:input_type -> tertulia.v1.LinkCandidatesRequest
+	156, // 222: tertulia.v1.ExtendedService.ConfirmLink:input_type -> tertulia.v1.ConfirmLinkRequest
+	158, // 223: tertulia.v1.ExtendedService.KeepGoing:input_type -> tertulia.v1.KeepGoingRequest
+	160, // 224: tertulia.v1.ExtendedService.GetKeeping:input_type -> tertulia.v1.GetKeepingRequest
+	135, // 225: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
+	137, // 226: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
+	129, // 227: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
+	131, // 228: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
+	237, // 229: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	239, // 230: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	242, // 231: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	244, // 232: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	246, // 233: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	248, // 234: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	254, // 235: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	256, // 236: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	258, // 237: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	260, // 238: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	262, // 239: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	53,  // 240: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	55,  // 241: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	57,  // 242: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	6,   // 243: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	8,   // 244: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	10,  // 245: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	24,  // 246: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	65,  // 247: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	67,  // 248: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	69,  // 249: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	71,  // 250: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	74,  // 251: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	76,  // 252: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	94,  // 253: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	106, // 254: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	96,  // 255: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	104, // 256: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	98,  // 257: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	100, // 258: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	102, // 259: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	108, // 260: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	110, // 261: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	112, // 262: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	114, // 263: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	116, // 264: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	12,  // 265: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	14,  // 266: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	20,  // 267: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	22,  // 268: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	118, // 269: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	120, // 270: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	122, // 271: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	124, // 272: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	126, // 273: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	128, // 274: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	142, // 275: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	144, // 276: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	146, // 277: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	149, // 278: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	151, // 279: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	164, // 280: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	166, // 281: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	168, // 282: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	170, // 283: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	173, // 284: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	175, // 285: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	177, // 286: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	179, // 287: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	183, // 288: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	185, // 289: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	187, // 290: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	189, // 291: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	191, // 292: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	193, // 293: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	195, // 294: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	197, // 295: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	200, // 296: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	83,  // 297: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	79,  // 298: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	81,  // 299: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	85,  // 300: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	87,  // 301: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	89,  // 302: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	92,  // 303: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	208, // 304: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	202, // 305: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	204, // 306: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	206, // 307: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	212, // 308: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	214, // 309: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	216, // 310: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	227, // 311: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	219, // 312: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	223, // 313: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	225, // 314: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	221, // 315: tertulia.v1.SignOutService.SignOut:output_type -> tertulia.v1.SignOutResponse
+	59,  // 316: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
+	134, // 317: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
+	140, // 318: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
+	33,  // 319: tertulia.v1.ExtendedService.ContinueRoom:output_type -> tertulia.v1.ContinueRoomResponse
+	39,  // 320: tertulia.v1.ExtendedService.FollowRoom:output_type -> tertulia.v1.FollowRoomResponse
+	38,  // 321: tertulia.v1.ExtendedService.SyncWorkspace:output_type -> tertulia.v1.SyncWorkspaceResponse
+	155, // 322: tertulia.v1.ExtendedService.LinkCandidates:output_type -> tertulia.v1.LinkCandidatesResponse
+	157, // 323: tertulia.v1.ExtendedService.ConfirmLink:output_type -> tertulia.v1.ConfirmLinkResponse
+	159, // 324: tertulia.v1.ExtendedService.KeepGoing:output_type -> tertulia.v1.KeepGoingResponse
+	161, // 325: tertulia.v1.ExtendedService.GetKeeping:output_type -> tertulia.v1.GetKeepingResponse
+	136, // 326: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
+	138, // 327: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
+	130, // 328: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
+	132, // 329: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
+	238, // 330: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	240, // 331: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	243, // 332: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	245, // 333: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	247, // 334: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	249, // 335: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	255, // 336: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	257, // 337: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	259, // 338: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	261, // 339: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	263, // 340: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	240, // [240:341] is the sub-list for method output_type
+	139, // [139:240] is the sub-list for method input_type
+	139, // [139:139] is the sub-list for extension type_name
+	139, // [139:139] is the sub-list for extension extendee
+	0,   // [0:139] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -19391,14 +19735,14 @@ func file_tertulia_v1_tertulia_proto_init() {
 		(*MessagesResponse_CaughtUp)(nil),
 		(*MessagesResponse_Reader)(nil),
 	}
-	file_tertulia_v1_tertulia_proto_msgTypes[194].OneofWrappers = []any{}
+	file_tertulia_v1_tertulia_proto_msgTypes[199].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   264,
+			NumMessages:   269,
 			NumExtensions: 0,
 			NumServices:   12,
 		},

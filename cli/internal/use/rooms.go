@@ -63,6 +63,7 @@ func roomsCommand(env command.Env) *cobra.Command {
 		roomAskCommand(env),
 		roomClassCommand(env),
 		roomPhonesCommand(env),
+		roomKeepGoingCommand(env),
 		roomRecoverCommand(env),
 		roomContinueCommand(env),
 		roomFollowCommand(env),

@@ -57,8 +57,8 @@ const (
 	RemedyWiFiHere  = "Try another network, such as a home Wi-Fi instead of a hotspot."
 	RemedyWiFiThere = "Ask the other person to try another network, such as a home Wi-Fi instead of a hotspot."
 	RemedyWait      = "Keep Tertulia open. If the other side is online, ask for a new invite."
-	RemedyDetour    = "The two computers can also connect through a mailbox, or through a member whom both can reach."
-	RemedyNewInvite = "Joining then continues by itself, if the other computer is on. Otherwise, an admin can add a mailbox under Conversation info, and then send a new invite."
+	RemedyDetour    = "It also helps if a member whom both can reach chooses “Keep this conversation going from this computer” under Conversation info, or if the conversation has a mailbox."
+	RemedyNewInvite = "Joining then continues by itself, if the other computer is on. Otherwise, a member at another home can choose “Keep this conversation going from this computer”, or an admin can add a mailbox and send a new invite."
 )
 
 // MailboxAbsentWord is the state of a mailbox that is off or out of reach.

@@ -90,5 +90,5 @@ const (
 	Repair           = "Repair delivery"
 	RepairAbout      = "{{.Name}} then confirms messages again. The order of some messages may change."
 	Repairing        = "Repairing delivery…"
-	MailboxNeeded    = "Too few people are online together to make the order final. A mailbox that is always on can do that."
+	MailboxNeeded    = "Too few people are online together to make the order final. An admin whose computer stays on can choose “Keep this conversation going from this computer” under Conversation info, or add a mailbox."
 )

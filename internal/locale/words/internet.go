@@ -10,11 +10,10 @@ import (
 const (
 	searchHint = "Start the nodes on both sides with --internet, " +
 		`or turn on "Find people over the internet" in the window's settings.`
-	detourHint = "Switch to another network, or connect through a member with a public address, " +
-		"a mailbox or a relay (--use-relay)."
-	hotspotHint = "Use a home Wi-Fi instead of a mobile hotspot, or connect through a member with a public address, " +
-		"a mailbox or a relay (--use-relay)."
-	reinviteHint = " To join through one of these, a new invite is needed."
+	thirdNode    = "connect through a member whose computer stays on (tertulia rooms keep-going), a mailbox or a relay (--use-relay)."
+	detourHint   = "Switch to another network, or " + thirdNode
+	hotspotHint  = "Use a home Wi-Fi instead of a mobile hotspot, or " + thirdNode
+	reinviteHint = " To join through a mailbox or a relay, a new invite is needed."
 
 	udpBlocked = "This network blocks UDP, or has no internet access."
 	randomHere = "This network's router randomises ports, as mobile hotspots often do."

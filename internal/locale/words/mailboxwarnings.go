@@ -108,9 +108,9 @@ func mailboxDropped(w chat.Warning, mailbox string) (message, hint string) {
 // needsMailbox describes chat.WarnNeedsMailbox.
 func needsMailbox(w chat.Warning) (message, hint string) {
 	message = "The order of new messages has been tentative for a day, because too few members are online together."
-	hint = fmt.Sprintf("A mailbox can settle the message order instead. "+
-		"Start a mailbox on a computer that is always on: tertulia --headless --mailbox. "+
-		"Then an administrator must add it: tertulia mailbox add LINK --room %.12s --settle", w.RoomID)
+	hint = fmt.Sprintf("An administrator whose computer stays on can settle the order there: tertulia rooms keep-going %.12[1]s on --settle. "+
+		"A mailbox can do so too. Start one on a server: tertulia --headless --mailbox. "+
+		"Then an administrator must add it: tertulia mailbox add LINK --room %.12[1]s --settle", w.RoomID)
 	return message, hint
 }
 

@@ -32,6 +32,8 @@ type Set struct {
 	Remote bool
 	// MarkRead marks a room as read. It must be safe for concurrent use.
 	MarkRead func(room string)
+	// StartAtLogin makes the node's program start when its user logs in. It is nil if the front end cannot arrange that.
+	StartAtLogin func() error
 }
 
 // Action is a button or a menu item. The zero value stands for an action that is not offered. At most one of Dialog,

@@ -29,7 +29,7 @@ func (s Set) RoomMenu(room string) Action {
 			s.Rename(&r),
 			s.Describe(&r),
 			s.Timer(&r),
-			s.whoJoins(&r), s.invites(&r), s.Projector(&r), s.print(&r), s.showRoomMailboxes(&r),
+			s.whoJoins(&r), s.invites(&r), s.Projector(&r), s.print(&r), s.KeepGoing(&r), s.showRoomMailboxes(&r),
 			s.Continue(&r),
 		)}
 		if waiting := roomtext.DeliveryText(s.Lang, &r); waiting != "" {

@@ -39,6 +39,23 @@ func LinkReachText(lang locale.Language, r chat.LinkReach) string {
 	return lang.Tr(phrase.WorksHere)
 }
 
+// OwnReachText says whether other homes can reach this computer, and what helps if not.
+func OwnReachText(lang locale.Language, r chat.LinkReach) string {
+	switch {
+	case r.Scope == chat.ScopeAnywhere:
+		return lang.Tr(phrase.ReachedFromHomes)
+	case r.Scope == chat.ScopeSearch && r.Internet == chat.InternetStarting:
+		return lang.Tr(phrase.ReachedChecking)
+	case r.Scope == chat.ScopeSearch && r.Internet == chat.InternetRandomPorts:
+		return sentences(lang, phrase.ReachedBySearch, phrase.ReachedNotByHotspot)
+	case r.Scope == chat.ScopeSearch:
+		return lang.Tr(phrase.ReachedBySearch)
+	case r.Internet.IsOff():
+		return sentences(lang, phrase.ReachedOnlyHere, phrase.RemedyHere)
+	}
+	return sentences(lang, phrase.ReachedOnlyHere, phrase.BarrierBlocked)
+}
+
 // ElsewhereAdvice returns the sentences to append to a text about absent members, if this side would not reach them in
 // other networks. The result is "" or starts with a space.
 func ElsewhereAdvice(lang locale.Language, state chat.InternetState) string {

@@ -141,12 +141,15 @@ func (k *carrier) missing(ctx context.Context) ([]attachment, error) {
 }
 
 // recentToCarry returns the files to carry of the recent messages that are shown, in those rooms whose files this
-// node carries.
+// node carries. A keeper carries files of any age and size.
 func (c *Cache) recentToCarry(ctx context.Context, rooms []*replica.Room) (list []attachment, err error) {
-	since := c.host.Now().Add(-DeliveryPeriod)
 	for _, r := range rooms {
 		if !carriesIn(r.View()) {
 			continue
+		}
+		since := c.host.Now().Add(-DeliveryPeriod)
+		if r.View().IsKeptHere() {
+			since = time.UnixMilli(0)
 		}
 		for row, err := range c.host.Store.FilesSince(ctx, r.ID, since) {
 			if err != nil {
@@ -154,7 +157,9 @@ func (c *Cache) recentToCarry(ctx context.Context, rooms []*replica.Room) (list 
 			}
 			isRecent := entrytext.WrittenAt(row.WallMS).After(since)
 			isShown := row.Kind.Said() && !row.Hidden && !row.Dismissed
-			if c.isToCarry(r, row.ID.Origin.Device, row.Line.File) && isRecent && isShown && !c.isDeleted(ctx, r, &row) {
+			isKept := r.View().IsKeptHere() && row.Line.File != nil && row.Line.File.Size <= files.MaxSize
+			isWanted := isKept || c.isToCarry(r, row.ID.Origin.Device, row.Line.File)
+			if isWanted && isRecent && isShown && !c.isDeleted(ctx, r, &row) {
 				list = append(list, attachmentOf(r, &row))
 			}
 		}
@@ -181,7 +186,7 @@ func carriesIn(v *roomview.View) bool {
 	below := v.Room.Settings.FetchBelow
 	savesTraffic := below != 0 && below < chat.DefaultFetchBelow
 	isNeeded := v.Present() <= maxCarriers || slices.Contains(v.Order.Voters, v.Origin)
-	return v.Inside() && !savesTraffic && isNeeded
+	return v.IsKeptHere() || v.Inside() && !savesTraffic && isNeeded
 }
 
 // mayCarry reports whether the user's settings allow downloading f, and a copy is needed: another member may lack the
@@ -192,7 +197,7 @@ func (c *Cache) mayCarry(f attachment) bool {
 	if v.Member[author] && author != c.host.Device {
 		others--
 	}
-	isNeeded := others > 0 || v.HasLeft(author) || len(v.Leavers) > 0
+	isNeeded := others > 0 || v.IsKeptHere() || v.HasLeft(author) || len(v.Leavers) > 0
 	// A block must not keep a file from the other members of a group.
 	isForGroup := others > 0 && !v.Private() && !v.Leaving
 	isAllowed := isForGroup || c.acceptsFrom(v, author)

@@ -77,6 +77,12 @@ func totalSize(list []attachment) (bytes int64) {
 	return bytes
 }
 
+// CarryQuota returns the bytes that the user's limits allow for carried files.
+func (c *Cache) CarryQuota(ctx context.Context) (int64, error) {
+	l, err := c.limits(ctx)
+	return l.CarryQuota(), err
+}
+
 // budget returns how many bytes carried files may use: the quota, or what other files leave of the size limit.
 func (c *Cache) budget(ctx context.Context) (int64, error) {
 	l, err := c.limits(ctx)

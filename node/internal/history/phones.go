@@ -29,7 +29,7 @@ func (h *History) forPhones(
 	v *roomview.View,
 	c chat.Room,
 ) (_ chat.Room, err error) {
-	c.Admin, c.LoneAdmin, c.OnlyCopy = false, false, false
+	c.Admin, c.LoneAdmin, c.OnlyCopy, c.KeptHere = false, false, false, false
 	c.Newcomers, c.Refused = nil, nil
 	c.Settings = chat.RoomSettings{}
 	c.VisibleHere = false

@@ -28,10 +28,12 @@ func (h *History) addPurpose(ctx context.Context, r *replica.Room, m *chat.Messa
 		}
 	case clientid.MailboxMoved:
 		m.Change.Moved = m.Kind == chat.KindMailboxAdded
+	case clientid.MailboxKeeper:
+		m.Change.Keeper = m.Kind == chat.KindMailboxAdded || m.Kind == chat.KindMailboxRemoved
 	case clientid.Lapsed:
 		m.Change.Lapsed = m.Kind == chat.KindRule && m.Change.Old != ""
 	case clientid.Release, clientid.Received, clientid.Newcomer, clientid.JoinRequest, clientid.AbsentDevice,
-		clientid.Mailboxes, clientid.Offer:
+		clientid.Mailboxes, clientid.Offer, clientid.Keeper:
 		// These lines only take a position in the order.
 		m.Kind, m.Change = chat.KindUnknown, chat.Change{}
 		m.Hidden = true

@@ -11,8 +11,11 @@ import (
 	"tertulia/p2p"
 )
 
-// maxForeignInvites limits the invites of other members for which this node announces itself, newest first.
-const maxForeignInvites = 2
+// The limits of the invites of other members for which this node announces itself, newest first.
+const (
+	maxForeignInvites = 2
+	maxKeptInvites    = 8 // at a keeper of the room
+)
 
 // addInternet adds to a link what its holder needs in the public DHT, if this node uses that.
 func (r Manager) addInternet(l *invite.Link) {
@@ -42,6 +45,10 @@ func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (h
 	}
 	// If newcomers need an approval, a link must not reveal the addresses of more members than it names.
 	mayBeFound := !r.Host.Mailbox && !slices.Contains(r.View().Rules, chat.RuleAsk)
+	foreignLimit := maxForeignInvites
+	if r.View().IsKeptHere() {
+		foreignLimit = maxKeptInvites
+	}
 	for _, i := range slices.Backward(standing) {
 		secret, known := secrets[i.Key]
 		channel := p2p.Channel{Role: p2p.AsHost, Secret: secret, Room: r.ID, ExpiresMS: i.ExpiresMS}
@@ -50,7 +57,7 @@ func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (h
 			hosted.Own = append(hosted.Own, channel)
 		case i.By == r.Host.Device:
 			hosted.Incomplete = true
-		case group.IsKnown() && len(hosted.Foreign) < maxForeignInvites:
+		case group.IsKnown() && len(hosted.Foreign) < foreignLimit:
 			channel.Secret = sha256.Sum256([]byte(group.Ticket(i.Key)))
 			hosted.Foreign = append(hosted.Foreign, channel)
 			if mayBeFound {

@@ -34,6 +34,8 @@ type Mailbox struct {
 	cache *filecache.Cache
 
 	DiskFits func(bytes uint64) bool // reports whether that much disk space is free
+	// TotalBytes limits the entries and files of all rooms together, as a small disk would. 0 means no limit.
+	TotalBytes int64
 	// OnNews is called on a member's node when a mailbox reports that its status for a room has changed.
 	OnNews func(ordering.DeviceKey, ordering.RoomID)
 

@@ -61,7 +61,7 @@ func (m *Mailbox) fileQuota(k *storedRoom) int64 {
 // fits reports whether a room has space for more bytes of a file. The caller holds mu.
 func (m *Mailbox) fits(k *storedRoom, bytes int64) bool {
 	withinQuota := len(k.files) < maxFiles && k.entryBytes+k.fileBytes+bytes <= m.fileQuota(k)
-	return withinQuota && m.disk == "" && m.DiskFits(uint64(bytes)+chat.MailboxSpareOfFiles)
+	return withinQuota && m.disk == "" && m.hasDisk(uint64(bytes)+chat.MailboxSpareOfFiles)
 }
 
 // hasSpace is like fits, but locks m.mu and records a refusal. The room is then reported as full for files
@@ -126,14 +126,28 @@ func (m *Mailbox) shortOfDisk() bool {
 	return m.disk != ""
 }
 
+// hasDisk reports whether the disk and TotalBytes leave space for more bytes. The caller must hold m.mu.
+func (m *Mailbox) hasDisk(bytes uint64) bool {
+	if m.TotalBytes > 0 {
+		total := int64(bytes)
+		for _, k := range m.kept {
+			total += k.entryBytes + k.fileBytes
+		}
+		if total > m.TotalBytes {
+			return false
+		}
+	}
+	return m.DiskFits(bytes)
+}
+
 // measureDisk updates m.disk from the free disk space and reports whether it changed.
 func (m *Mailbox) measureDisk() (moved bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	var full chat.Fullness
-	if !m.DiskFits(chat.MailboxSpareOfFiles) {
+	if !m.hasDisk(chat.MailboxSpareOfFiles) {
 		full = chat.FullForFiles
-		if !m.DiskFits(chat.MailboxSpareOfEntries) {
+		if !m.hasDisk(chat.MailboxSpareOfEntries) {
 			full = chat.FullForAll
 		}
 	}

@@ -3,6 +3,7 @@ package mailing
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
 	"sync/atomic"
 
@@ -233,10 +234,14 @@ func (p *Personal) List() (shown []chat.Mailbox) {
 	return shown
 }
 
-// Peers returns the person's mailboxes, to stay connected with.
+// Peers returns the person's mailboxes and those of the keepers, to stay connected with.
 func (p *Personal) Peers() (peers []invite.Peer) {
 	for _, c := range p.kept.Load().Choices {
 		peers = append(peers, c.at.Node)
+	}
+	keepers := p.keeperMailboxes(ordering.PersonKey{})
+	for _, d := range slices.SortedFunc(maps.Keys(keepers), ordering.DeviceKey.Compare) {
+		peers = append(peers, keepers[d].Node)
 	}
 	return peers
 }

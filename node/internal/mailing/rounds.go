@@ -23,7 +23,6 @@ import (
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
-	"tertulia/p2p"
 )
 
 // Bounds of the retry backoff of a failed task. A new connection to its mailbox triggers an immediate retry.
@@ -53,6 +52,7 @@ type outcome struct {
 type round struct {
 	*Personal
 	list      *list
+	keepers   map[ordering.DeviceKey]invite.Mailbox // the mailboxes that keepers offer
 	before    map[retryTask]outcome
 	now       map[retryTask]outcome       // the tasks that are still needed in this round
 	unreached map[ordering.DeviceKey]bool // unreachable mailboxes, skipped for the rest of the round
@@ -67,7 +67,14 @@ func (p *Personal) Run(ctx context.Context) {
 	var changes <-chan chat.Changes
 	var chores map[retryTask]outcome
 	for !p.client.host.Mailbox {
-		o := round{p, p.kept.Load(), chores, make(map[retryTask]outcome), make(map[ordering.DeviceKey]bool)}
+		o := round{
+			Personal:  p,
+			list:      p.kept.Load(),
+			keepers:   p.keeperMailboxes(ordering.PersonKey{}),
+			before:    chores,
+			now:       make(map[retryTask]outcome),
+			unreached: make(map[ordering.DeviceKey]bool),
+		}
 		if changes == nil && o.list.Version > 0 {
 			changes = p.client.host.Changes(ctx)
 		}
@@ -159,6 +166,7 @@ func (o *round) run(ctx context.Context) {
 				o.admit(ctx, r)
 			}
 			o.keep(ctx, r)
+			o.followKeepers(ctx, r)
 		case o.list.Version > 0:
 			for name, key := range persons {
 				if v.Authors.IsOwnDevice(v.Origin.Device, people.PersonKey(key)) {
@@ -285,7 +293,7 @@ func (o *round) mail(
 // overridden.
 func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
 	store := o.client.host.Store
-	key := host.SettingMailedBy + r.ID.String() + "/" + p2p.PeerIDOf(c.device())
+	key := mailedByKey(r, c.device())
 	version := strconv.FormatInt(c.Made, 10)
 	applied, err := store.Get(ctx, key)
 	if err != nil || string(applied) == version {

@@ -50,6 +50,7 @@ type lines struct {
 	description, picture profileField
 	offers               []roomview.Offer
 	offerAwaitsKey       bool
+	keepers              keepers
 	followed             []ordering.RoomID
 	changedFrom          string // earliest position changed since readers were last notified
 	Wanted               map[ordering.KeyID]*KeyRetry
@@ -102,6 +103,7 @@ func (ls *lines) load(ctx context.Context) error {
 	if err := ls.loadMerges(ctx); err != nil {
 		return err
 	}
+	ls.loadKeepers(ctx)
 	if err := errors.Join(ls.loadProfile(ctx), ls.loadFollowed(ctx), ls.loadOffers(ctx)); err != nil {
 		return err
 	}
@@ -160,6 +162,9 @@ func (ls *lines) store(ctx context.Context, w *storage.Write) error {
 	}
 	if changesOffers(w) {
 		ls.reloadOffers(ctx)
+	}
+	if changesKeepers(w) {
+		ls.loadKeepers(ctx)
 	}
 	ls.notePortraits(w)
 	if err := ls.replaceVoidPortraits(ctx); err != nil { // the next commit tries again
@@ -347,6 +352,9 @@ func (ls *lines) AddKey(k ordering.RoomKey) {
 	ls.decryptWaiting(k.ID().Short())
 	if ls.offerAwaitsKey {
 		ls.reloadOffers(ls.state.ctx)
+	}
+	if ls.keepers.awaitsKey {
+		ls.loadKeepers(ls.state.ctx)
 	}
 }
 

@@ -344,6 +344,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Profile = vs.lines.profile()
 	v.Offers, v.Followed = vs.lines.offers, vs.lines.followed
 	vs.fillLeftBehind(v)
+	v.Keepers = vs.lines.keepers.texts
 	v.Overruled = slices.Concat(g.Overruled(), g.LostAppointments(), vs.lines.description.void, vs.lines.picture.void)
 	vs.presence.Schedule(vs.Host.Now()) // send the known receipts to new members
 }
@@ -393,6 +394,7 @@ func copyMembers(v, old *roomview.View) {
 	v.LeftBehind = old.LeftBehind
 	v.GuestsOfLost = old.GuestsOfLost
 	v.Legacy = old.Legacy
+	v.Keepers = old.Keepers
 }
 
 // fillReceipts fills in delivery status and read receipts, recomputing them only if they changed.
@@ -470,6 +472,7 @@ func (vs *views) fillSummary(v *roomview.View) {
 		isJuniorAdmin := func(m dag.Member) bool { return m.Admin > 1 }
 		v.Room.LoneAdmin = hasSeveralMembers && v.Room.Admin && !slices.ContainsFunc(v.Members, isJuniorAdmin)
 		v.Room.OnlyCopy = len(v.Member) == 1
+		v.Room.KeptHere = v.IsKeptHere()
 	}
 	v.Room.ReadElsewhere = vs.presence.elsewhere
 	vs.requests.show(v)

@@ -106,7 +106,8 @@ func (v *View) SameTopology(old *View) bool {
 func (v *View) SamePeerConfig(old *View) bool {
 	samePeers := slices.Equal(v.Members, old.Members) &&
 		reflect.DeepEqual(v.Mailboxes, old.Mailboxes) &&
-		maps.Equal(v.Guests, old.Guests)
+		maps.Equal(v.Guests, old.Guests) &&
+		maps.Equal(v.Keepers, old.Keepers)
 	sameBars := maps.Equal(v.Missed, old.Missed) && maps.Equal(v.Uninvited, old.Uninvited) && maps.Equal(v.LeftBehind, old.LeftBehind)
 	return samePeers && sameBars && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
 }

@@ -121,6 +121,9 @@ type View struct {
 	// Renames lists the changes of the room's name that compete, in no particular order.
 	Renames []ordering.EntryID
 
+	// Keepers has each device's newest announcement as a keeper (keepers.go).
+	Keepers map[ordering.DeviceKey]string
+
 	// Offers has each device's newest offer to continue the room, oldest first.
 	Offers []Offer
 	// Followed has the successors to which the user has followed. It has several only after rival offers.

@@ -147,6 +147,11 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 	case roomtext.MayWrite(&room) && !room.Private():
 		add(d.ruleForm(&room, members, s.Fail))
 	}
+	if a := d.Actions().KeepGoing(&room); a.Offered() {
+		keep := d.Row(s, a)
+		keep.Words.End = kit.SwitchIcon(room.KeptHere)
+		add(keep)
+	}
 	if d.MailboxPart != nil && roomtext.MayWrite(&room) {
 		parts := []fyne.CanvasObject{d.MailboxPart(s, room)}
 		if (room.Admin || room.Private()) && waitsForFormer(&room, members) {

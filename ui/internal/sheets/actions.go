@@ -24,7 +24,7 @@ const sizeCodeQR float32 = 99 // 3 pixels a module
 
 // Actions returns the shared actions, in the window's language.
 func (d *Host) Actions() action.Set {
-	return action.Set{Node: d.Actor, Lang: kit.Lang(), Now: d.Calls.Now, MarkRead: d.MarkRead}
+	return action.Set{Node: d.Actor, Lang: kit.Lang(), Now: d.Calls.Now, MarkRead: d.MarkRead, StartAtLogin: d.StartAtLogin}
 }
 
 // Do opens the dialog of a, or runs a at once. It does nothing if a is not offered.

@@ -70,6 +70,8 @@ type Host struct {
 	Actor    chat.Interactive
 	Settings *present.Settings
 	MarkRead func(room string)
+	// StartAtLogin is nil if the desktop cannot start the program, or the window shows another computer's node.
+	StartAtLogin func() error
 
 	followers []follower
 	lists     []follower // the live lists of package action

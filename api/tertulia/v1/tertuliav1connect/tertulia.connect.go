@@ -261,6 +261,12 @@ const (
 	// ExtendedServiceConfirmLinkProcedure is the fully-qualified name of the ExtendedService's
 	// ConfirmLink RPC.
 	ExtendedServiceConfirmLinkProcedure = "/tertulia.v1.ExtendedService/ConfirmLink"
+	// ExtendedServiceKeepGoingProcedure is the fully-qualified name of the ExtendedService's KeepGoing
+	// RPC.
+	ExtendedServiceKeepGoingProcedure = "/tertulia.v1.ExtendedService/KeepGoing"
+	// ExtendedServiceGetKeepingProcedure is the fully-qualified name of the ExtendedService's
+	// GetKeeping RPC.
+	ExtendedServiceGetKeepingProcedure = "/tertulia.v1.ExtendedService/GetKeeping"
 	// InternetServiceSetInternetProcedure is the fully-qualified name of the InternetService's
 	// SetInternet RPC.
 	InternetServiceSetInternetProcedure = "/tertulia.v1.InternetService/SetInternet"
@@ -2852,6 +2858,11 @@ type ExtendedServiceClient interface {
 	// ConfirmLink states that the user's other computer shows the number of a candidate. On the new computer, it waits until the
 	// other one has confirmed too, and then acts like LinkDevice.
 	ConfirmLink(context.Context, *connect.Request[v1.ConfirmLinkRequest]) (*connect.Response[v1.ConfirmLinkResponse], error)
+	// KeepGoing makes this computer a keeper of a group, or ends that. A keeper carries all of the group's files, answers its invites,
+	// and may hold the direct conversations between its members.
+	KeepGoing(context.Context, *connect.Request[v1.KeepGoingRequest]) (*connect.Response[v1.KeepGoingResponse], error)
+	// GetKeeping reports what this computer and others do to keep a group going.
+	GetKeeping(context.Context, *connect.Request[v1.GetKeepingRequest]) (*connect.Response[v1.GetKeepingResponse], error)
 }
 
 // NewExtendedServiceClient constructs a client for the tertulia.v1.ExtendedService service. By
@@ -2895,6 +2906,18 @@ func NewExtendedServiceClient(httpClient connect.HTTPClient, baseURL string, opt
 			connect.WithSchema(extendedServiceMethods.ByName("ConfirmLink")),
 			connect.WithClientOptions(opts...),
 		),
+		keepGoing: connect.NewClient[v1.KeepGoingRequest, v1.KeepGoingResponse](
+			httpClient,
+			baseURL+ExtendedServiceKeepGoingProcedure,
+			connect.WithSchema(extendedServiceMethods.ByName("KeepGoing")),
+			connect.WithClientOptions(opts...),
+		),
+		getKeeping: connect.NewClient[v1.GetKeepingRequest, v1.GetKeepingResponse](
+			httpClient,
+			baseURL+ExtendedServiceGetKeepingProcedure,
+			connect.WithSchema(extendedServiceMethods.ByName("GetKeeping")),
+			connect.WithClientOptions(opts...),
+		),
 	}
 }
 
@@ -2905,6 +2928,8 @@ type extendedServiceClient struct {
 	syncWorkspace  *connect.Client[v1.SyncWorkspaceRequest, v1.SyncWorkspaceResponse]
 	linkCandidates *connect.Client[v1.LinkCandidatesRequest, v1.LinkCandidatesResponse]
 	confirmLink    *connect.Client[v1.ConfirmLinkRequest, v1.ConfirmLinkResponse]
+	keepGoing      *connect.Client[v1.KeepGoingRequest, v1.KeepGoingResponse]
+	getKeeping     *connect.Client[v1.GetKeepingRequest, v1.GetKeepingResponse]
 }
 
 // ContinueRoom calls tertulia.v1.ExtendedService.ContinueRoom.
@@ -2932,6 +2957,16 @@ func (c *extendedServiceClient) ConfirmLink(ctx context.Context, req *connect.Re
 	return c.confirmLink.CallUnary(ctx, req)
 }
 
+// KeepGoing calls tertulia.v1.ExtendedService.KeepGoing.
+func (c *extendedServiceClient) KeepGoing(ctx context.Context, req *connect.Request[v1.KeepGoingRequest]) (*connect.Response[v1.KeepGoingResponse], error) {
+	return c.keepGoing.CallUnary(ctx, req)
+}
+
+// GetKeeping calls tertulia.v1.ExtendedService.GetKeeping.
+func (c *extendedServiceClient) GetKeeping(ctx context.Context, req *connect.Request[v1.GetKeepingRequest]) (*connect.Response[v1.GetKeepingResponse], error) {
+	return c.getKeeping.CallUnary(ctx, req)
+}
+
 // ExtendedServiceHandler is an implementation of the tertulia.v1.ExtendedService service.
 type ExtendedServiceHandler interface {
 	// ContinueRoom creates a successor of a group, offers it to the members, and follows it. Any member may call it.
@@ -2947,6 +2982,11 @@ type ExtendedServiceHandler interface {
 	// ConfirmLink states that the user's other computer shows the number of a candidate. On the new computer, it waits until the
 	// other one has confirmed too, and then acts like LinkDevice.
 	ConfirmLink(context.Context, *connect.Request[v1.ConfirmLinkRequest]) (*connect.Response[v1.ConfirmLinkResponse], error)
+	// KeepGoing makes this computer a keeper of a group, or ends that. A keeper carries all of the group's files, answers its invites,
+	// and may hold the direct conversations between its members.
+	KeepGoing(context.Context, *connect.Request[v1.KeepGoingRequest]) (*connect.Response[v1.KeepGoingResponse], error)
+	// GetKeeping reports what this computer and others do to keep a group going.
+	GetKeeping(context.Context, *connect.Request[v1.GetKeepingRequest]) (*connect.Response[v1.GetKeepingResponse], error)
 }
 
 // NewExtendedServiceHandler builds an HTTP handler from the service implementation. It returns the
@@ -2986,6 +3026,18 @@ func NewExtendedServiceHandler(svc ExtendedServiceHandler, opts ...connect.Handl
 		connect.WithSchema(extendedServiceMethods.ByName("ConfirmLink")),
 		connect.WithHandlerOptions(opts...),
 	)
+	extendedServiceKeepGoingHandler := connect.NewUnaryHandler(
+		ExtendedServiceKeepGoingProcedure,
+		svc.KeepGoing,
+		connect.WithSchema(extendedServiceMethods.ByName("KeepGoing")),
+		connect.WithHandlerOptions(opts...),
+	)
+	extendedServiceGetKeepingHandler := connect.NewUnaryHandler(
+		ExtendedServiceGetKeepingProcedure,
+		svc.GetKeeping,
+		connect.WithSchema(extendedServiceMethods.ByName("GetKeeping")),
+		connect.WithHandlerOptions(opts...),
+	)
 	return "/tertulia.v1.ExtendedService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case ExtendedServiceContinueRoomProcedure:
@@ -2998,6 +3050,10 @@ func NewExtendedServiceHandler(svc ExtendedServiceHandler, opts ...connect.Handl
 			extendedServiceLinkCandidatesHandler.ServeHTTP(w, r)
 		case ExtendedServiceConfirmLinkProcedure:
 			extendedServiceConfirmLinkHandler.ServeHTTP(w, r)
+		case ExtendedServiceKeepGoingProcedure:
+			extendedServiceKeepGoingHandler.ServeHTTP(w, r)
+		case ExtendedServiceGetKeepingProcedure:
+			extendedServiceGetKeepingHandler.ServeHTTP(w, r)
 		default:
 			http.NotFound(w, r)
 		}
@@ -3025,6 +3081,14 @@ func (UnimplementedExtendedServiceHandler) LinkCandidates(context.Context, *conn
 
 func (UnimplementedExtendedServiceHandler) ConfirmLink(context.Context, *connect.Request[v1.ConfirmLinkRequest]) (*connect.Response[v1.ConfirmLinkResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.ConfirmLink is not implemented"))
+}
+
+func (UnimplementedExtendedServiceHandler) KeepGoing(context.Context, *connect.Request[v1.KeepGoingRequest]) (*connect.Response[v1.KeepGoingResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.KeepGoing is not implemented"))
+}
+
+func (UnimplementedExtendedServiceHandler) GetKeeping(context.Context, *connect.Request[v1.GetKeepingRequest]) (*connect.Response[v1.GetKeepingResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ExtendedService.GetKeeping is not implemented"))
 }
 
 // InternetServiceClient is a client for the tertulia.v1.InternetService service.

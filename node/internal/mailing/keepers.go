@@ -1,0 +1,125 @@
+package mailing
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/clientid"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/p2p"
+)
+
+// The keeper of a group offers a mailbox for the direct conversations between its members (M17). This file uses such mailboxes.
+
+// What this device knows about a keeper's mailbox in a direct conversation. The values share host.SettingMailedBy with the
+// versions of the user's own mailboxes.
+const (
+	keeperUsed  = "keeper"
+	keeperEnded = "keeper-ended" // this device has removed the mailbox, because it was no longer offered
+)
+
+// keeperMailboxes returns the mailboxes that keepers offer in the user's groups, by device. It leaves out those on the user's own
+// computers, which have the user's conversations anyway. If partner is not zero, it also leaves out those on that person's computers,
+// and the groups without that person.
+func (p *Personal) keeperMailboxes(partner ordering.PersonKey) map[ordering.DeviceKey]invite.Mailbox {
+	found := make(map[ordering.DeviceKey]invite.Mailbox)
+	for _, r := range p.client.rooms.All() {
+		v := r.View()
+		for keeper, link := range v.KeeperMailboxes() {
+			partnerDevices := slices.DeleteFunc(v.MembersOf(partner), v.Bars)
+			isForBoth := partner == ordering.PersonKey{} || len(partnerDevices) > 0 && !slices.Contains(partnerDevices, keeper)
+			if isForBoth && keeper != v.Origin.Device && !v.HasSameOwner(keeper) {
+				link.Username = naming.Shown(link.Username, "?")
+				found[link.Node.Device] = link
+			}
+		}
+	}
+	return found
+}
+
+// IsKeeperMailbox reports whether the keeper of one of the user's groups offers the mailbox d.
+func (p *Personal) IsKeeperMailbox(d ordering.DeviceKey) bool {
+	_, isOffered := p.keeperMailboxes(ordering.PersonKey{})[d]
+	return isOffered
+}
+
+// followKeepers gives a direct conversation without a mailbox one of a keeper, and removes those that are no longer offered.
+func (o *round) followKeepers(ctx context.Context, r *replica.Room) {
+	v := r.View()
+	if v.Pair.Kind != chat.Direct || !v.Pair.Agreed || len(v.Mailboxes) == 0 && len(o.keepers) == 0 {
+		return
+	}
+	offered := o.keeperMailboxes(v.Pair.Other)
+	for _, b := range v.Mailboxes {
+		_, isOffered := offered[b.Device]
+		switch {
+		case b.Former:
+		case isOffered:
+			o.once(retryTask{what: "note the keeper " + p2p.PeerIDOf(b.Device), where: r.ID}, func() error {
+				return o.noteKeeper(ctx, r, b.Device)
+			})
+		default:
+			o.once(retryTask{what: "end the keeper " + p2p.PeerIDOf(b.Device), where: r.ID}, func() error {
+				return o.endKeeper(ctx, r, b.Device)
+			})
+		}
+	}
+	for _, d := range slices.SortedFunc(maps.Keys(offered), ordering.DeviceKey.Compare) {
+		if len(r.View().Room.Mailboxes) == 0 && len(o.list.used()) == 0 {
+			o.once(retryTask{what: "use the keeper", where: r.ID, device: d}, func() error { return o.useKeeper(ctx, r, offered[d]) })
+		}
+	}
+}
+
+func mailedByKey(r *replica.Room, mailbox ordering.DeviceKey) string {
+	return host.SettingMailedBy + r.ID.String() + "/" + p2p.PeerIDOf(mailbox)
+}
+
+// forKeeper returns a client whose decisions are marked as nobody's choice.
+func (o *round) forKeeper() *Client {
+	by := *o.client
+	by.purpose = clientid.MailboxKeeper
+	return &by
+}
+
+// useKeeper adds a keeper's mailbox to a room, unless one of the two people has removed it.
+func (o *round) useKeeper(ctx context.Context, r *replica.Room, l invite.Mailbox) error {
+	state, err := o.client.host.Store.Get(ctx, mailedByKey(r, l.Node.Device))
+	if err != nil || hasHad(r.View(), l.Node.Device) && string(state) != keeperEnded {
+		return err
+	}
+	ask := func(genesis []byte) error { return o.client.askToKeep(ctx, r, l, genesis) }
+	if err := o.mail(ctx, o.forKeeper(), r, l, ask); err != nil {
+		return err
+	}
+	return o.noteKeeper(ctx, r, l.Node.Device)
+}
+
+func hasHad(v *roomview.View, mailbox ordering.DeviceKey) bool {
+	return slices.ContainsFunc(v.Mailboxes, func(b dag.Mailbox) bool { return b.Device == mailbox })
+}
+
+func (o *round) noteKeeper(ctx context.Context, r *replica.Room, mailbox ordering.DeviceKey) error {
+	return o.client.host.Store.Put(ctx, mailedByKey(r, mailbox), []byte(keeperUsed))
+}
+
+// endKeeper removes a mailbox from a room if it was a keeper's.
+func (o *round) endKeeper(ctx context.Context, r *replica.Room, mailbox ordering.DeviceKey) error {
+	store, key := o.client.host.Store, mailedByKey(r, mailbox)
+	state, err := store.Get(ctx, key)
+	if err != nil || string(state) != keeperUsed {
+		return err
+	}
+	if err := o.forKeeper().Remove(ctx, r, mailbox); err != nil {
+		return err
+	}
+	return store.Put(ctx, key, []byte(keeperEnded))
+}

@@ -1,0 +1,44 @@
+package roomview
+
+import (
+	"slices"
+
+	"tertulia/node/invite"
+	"tertulia/ordering"
+)
+
+// KeepsWithoutMailbox is the announcement of a keeper that offers no mailbox. Any other keeper announces the link of its
+// mailbox, and a device that has stopped announces "" (docs/protocol/mailboxes.md#m17).
+const KeepsWithoutMailbox = "on"
+
+// IsKeeper reports whether the member d keeps the group going.
+func (v *View) IsKeeper(d ordering.DeviceKey) bool {
+	return v.Keepers[d] != "" && v.Member[d] && !v.Bars(d)
+}
+
+// IsKeptHere reports whether this device keeps the group going.
+func (v *View) IsKeptHere() bool { return v.IsKeeper(v.Origin.Device) && v.Inside() }
+
+// MayHoldDirect reports whether the members use the mailbox of the keeper d. That mailbox learns who writes to whom, so
+// an administrator must have given d a role.
+func (v *View) MayHoldDirect(d ordering.DeviceKey) bool {
+	return v.IsKeeper(d) && (v.IsAdmin(d) || slices.Contains(v.Settlers, d))
+}
+
+// KeeperMailboxes returns the links of the mailboxes that the members use for their direct conversations, by keeper.
+func (v *View) KeeperMailboxes() (links map[ordering.DeviceKey]invite.Mailbox) {
+	for d, text := range v.Keepers {
+		if !v.MayHoldDirect(d) || !v.Inside() {
+			continue
+		}
+		link, err := invite.ParseMailbox(text)
+		if err != nil {
+			continue
+		}
+		if links == nil {
+			links = make(map[ordering.DeviceKey]invite.Mailbox)
+		}
+		links[d] = link
+	}
+	return links
+}

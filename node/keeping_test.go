@@ -1,0 +1,172 @@
+package node
+
+import (
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+)
+
+func (r *rig) keepsGoing(o chat.KeepOptions) chat.Keeping {
+	r.t.Helper()
+	o.Room = lobby
+	return must(r.KeepGoing(r.t.Context(), o))(r.t)
+}
+
+// directWith returns the direct conversation with a person, or the zero value.
+func (r *rig) directWith(name string) chat.Room {
+	rooms := must(r.Rooms(r.t.Context()))(r.t)
+	if i := slices.IndexFunc(rooms, func(room chat.Room) bool { return room.Kind == chat.Direct && room.With.Name == name }); i >= 0 {
+		return rooms[i]
+	}
+	return chat.Room{}
+}
+
+// familyWithKeeper returns Ana's computer, which keeps the lobby going, and two members who are off.
+func familyWithKeeper(t *testing.T) (ana, bob, cid *rig) {
+	t.Helper()
+	all := acquainted(t, "Ana", "Bob", "Cid")
+	ana, bob, cid = all[0], all[1], all[2]
+	if k := ana.keepsGoing(chat.KeepOptions{On: true, Settle: true}); !k.On || !k.Settles || !k.HoldsDirect || k.FileBytes == 0 {
+		t.Fatalf("the keeping is %+v", k)
+	}
+	time.Sleep(meetingTime)
+	switchOff(bob, cid)
+	return ana, bob, cid
+}
+
+func (r *rig) leavesDirectMessage(to, text string) {
+	r.t.Helper()
+	r.workAlone(func() {
+		r.writeTo(to, text)
+		r.until("the keeper has the message", func() bool { return r.directWith(to).Last.Mailed })
+	})
+}
+
+func TestKeeperHoldsADirectConversationBetweenMembersWhoNeverMeet(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, cid := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "a surprise for Ana")
+		switchOff(ana)
+		switchOn(ana)
+
+		switchOn(cid)
+		cid.until("the request is here", func() bool { return cid.directWith("Bob").Waiting.Reason == chat.WaitRequest })
+		direct := cid.directWith("Bob").ID
+		noError(t, cid.AnswerRequest(t.Context(), direct, true))
+		cid.until("it reads the message", func() bool {
+			return slices.ContainsFunc(must(cid.Page(t.Context(), chat.PageQuery{Room: direct, Limit: 20}))(t).Messages, func(m chat.Message) bool {
+				return m.Text == "a surprise for Ana"
+			})
+		})
+		if rooms := ana.rooms.All(); len(rooms) != 1 || !ana.state(lobby).KeptHere {
+			t.Errorf("the keeper's own node has %d rooms", len(rooms))
+		}
+		if k := must(cid.Keeping(t.Context(), lobby))(t); k.On || len(k.Others) != 1 {
+			t.Errorf("Cid sees %+v", k)
+		}
+	})
+}
+
+func TestTurningTheKeeperOffDeletesItsMailboxAndTakesItOutOfTheConversations(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, _ := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "hello")
+		if k := ana.keepsGoing(chat.KeepOptions{}); k.On || k.Settles || k.HoldsDirect {
+			t.Errorf("the keeping is %+v", k)
+		}
+		if _, err := os.Stat(ana.keeperMailboxDir()); !os.IsNotExist(err) {
+			t.Errorf("the mailbox's directory: %v", err)
+		}
+		switchOn(bob)
+		bob.until("the message counts as undelivered again", func() bool {
+			direct := bob.directWith("Cid")
+			return len(direct.Mailboxes) == 0 && !direct.Last.Mailed
+		})
+
+		ana.keepsGoing(chat.KeepOptions{On: true})
+		bob.until("the new mailbox has the message", func() bool { return bob.directWith("Cid").Last.Mailed })
+	})
+}
+
+func TestKeepersMailboxThatAPersonHasRemovedStaysOut(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		_, bob, _ := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "hello")
+		bob.workAlone(func() {
+			direct := bob.directWith("Cid")
+			noError(t, bob.RemoveMailbox(t.Context(), direct.ID, direct.Mailboxes[0].PeerID))
+		})
+		switchOn(bob)
+		time.Sleep(time.Minute)
+		if boxes := bob.directWith("Cid").Mailboxes; len(boxes) > 0 {
+			t.Errorf("the mailboxes are %+v", boxes)
+		}
+	})
+}
+
+func TestKeeperWithoutARoleHoldsNoDirectMessagesUntilItIsPromoted(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		_, err := bob.KeepGoing(t.Context(), chat.KeepOptions{Room: lobby, On: true, Settle: true})
+		wantCode(t, err, chat.CodeForbidden)
+		if k := bob.keepsGoing(chat.KeepOptions{On: true}); !k.On || k.HoldsDirect {
+			t.Errorf("the keeping is %+v", k)
+		}
+		ana.writeTo("Cid", "hello")
+		time.Sleep(time.Minute)
+		if boxes := ana.directWith("Cid").Mailboxes; len(boxes) > 0 {
+			t.Errorf("the mailboxes are %+v", boxes)
+		}
+		noError(t, ana.PromoteMember(t.Context(), lobby, "Bob"))
+		ana.until("the conversation has a mailbox", func() bool { return len(ana.directWith("Cid").Mailboxes) == 1 })
+
+		link := ana.replicaOf(lobby).View().Keepers[bob.device()]
+		ana.expel(cid)
+		ana.until("the removed member's link is replaced, and his conversation has no mailbox", func() bool {
+			return ana.replicaOf(lobby).View().Keepers[bob.device()] != link && len(ana.directWith("Cid").Mailboxes) == 0
+		})
+	})
+}
+
+func TestKeeperGoesOnInTheSuccessor(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, _ := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "hello")
+		switchOn(bob)
+		box := bob.directWith("Cid").Mailboxes[0].PeerID
+		bob.continues()
+		ana.follows()
+		time.Sleep(time.Minute)
+		if k := must(ana.Keeping(t.Context(), lobby))(t); !k.On || !k.HoldsDirect {
+			t.Errorf("the keeping is %+v", k)
+		}
+		if boxes := bob.directWith("Cid").Mailboxes; len(boxes) != 1 || boxes[0].PeerID != box {
+			t.Errorf("the mailboxes are %+v", boxes)
+		}
+	})
+}
+
+func TestKeeperFetchesFilesThatAreTooOldToBeCarriedOtherwise(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := party(t, "ana", "ben")
+		ana, ben := nodes[0], nodes[1]
+		id := ana.sendsVideo()
+		stopNodes(nodes...)
+		time.Sleep(40 * host.Day)
+		ana, ben = ana.again(), ben.arrives()
+		ben.wantStored([]string{id}, false)
+		ben.keepsGoing(chat.KeepOptions{On: true})
+		time.Sleep(handOverTime)
+		ben.wantCarried(1)
+	})
+}
