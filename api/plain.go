@@ -289,8 +289,12 @@ func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if _, err := s.node(r.Context()).Room(r.Context(), req.GetRoom()); err != nil {
+	room, err := s.node(r.Context()).Room(r.Context(), req.GetRoom())
+	if err != nil {
 		return err // fail while the HTTP status can still be set
+	}
+	if len(room.Continues) > 0 && req.GetRoom() != room.ID && req.GetResume().GetIndex() > room.FinalIndex {
+		return errContinued(&room, room.ID) // the index is from the room that the name meant before
 	}
 	release, err := s.open()
 	if err != nil {
@@ -298,7 +302,11 @@ func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 	}
 	defer release()
 	out := newPlainStream(w, r)
-	err = deliver(r.Context(), s.node(r.Context()), req, out, !tentative)
+	var to receiver = out
+	if room.Successor == "" {
+		to = untilContinued{receiver: out, ctx: r.Context(), node: s.node(r.Context()), room: room.ID}
+	}
+	err = deliver(r.Context(), s.node(r.Context()), req, to, !tentative)
 	if err = cmp.Or(context.Cause(r.Context()), err); out.write(errorLine(err), nil) == nil && out.send() == nil { // else the client is gone
 		logFault(s.log, r.Pattern, err)
 	}

@@ -18,18 +18,10 @@ type ContinueOptions struct {
 	Notice string
 	// LostSince is the time since which somebody else may have the computers in Without. Their edits, votes, removals and
 	// changes of settings since then are undone. The zero time means now.
+	//
+	// With WarnRemovedCreator, the creator's computer is left behind too. Without other computers, the zero time then means the
+	// first change that the warning is about.
 	LostSince time.Time
-}
-
-// Check returns an error if o.LostSince is in the future, or applies to no computer.
-func (o *ContinueOptions) Check(now time.Time) error {
-	switch {
-	case o.LostSince.After(now):
-		return Errorf(CodeInvalid, "The time of the loss is in the future.")
-	case !o.LostSince.IsZero() && len(o.Without) == 0:
-		return Errorf(CodeInvalid, "A time of loss needs a computer to leave behind.")
-	}
-	return nil
 }
 
 // Offer is a member's offer to continue a room in a successor.
@@ -42,6 +34,8 @@ type Offer struct {
 	Relayed   bool     // By has only followed the offer, because this node does not know the device that has made it
 	Unlinks   []string // the user's own computers that following removes from the user's devices
 	Disputed  bool     // another offer leaves the computer behind that has made this one
+	// FollowOn is the node id of the user's computer that can follow and bring this one along, if the offer does not know this one.
+	FollowOn string
 	// LostSince is ContinueOptions.LostSince.
 	LostSince time.Time
 }
@@ -50,6 +44,7 @@ func (o *Offer) equal(other *Offer) bool {
 	isSameOffer := o.Successor == other.Successor && o.By == other.By && o.Relayed == other.Relayed
 	hasSameMembers := slices.Equal(o.LeftOut, other.LeftOut) && slices.Equal(o.Removed, other.Removed)
 	hasSameEffects := o.LostSince.Equal(other.LostSince) && slices.Equal(o.Unlinks, other.Unlinks) && o.Disputed == other.Disputed
+	hasSameEffects = hasSameEffects && o.FollowOn == other.FollowOn
 	return isSameOffer && hasSameEffects && o.Included == other.Included && hasSameMembers
 }
 

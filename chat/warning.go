@@ -155,6 +155,12 @@ const (
 	// WarnMissedSettings means that the room which a successor continues has changes of its name, settings or administrators
 	// that the successor has not taken over. It is reported for a week after the offer.
 	WarnMissedSettings WarningKind = "missed-settings"
+	// WarnMissedMembers means that Members belong to the room that a successor continues, and need an invite to the successor, because
+	// the offer did not know them. It is reported for 30 days after the offer.
+	WarnMissedMembers WarningKind = "missed-members"
+	// WarnRemovedCreator means that the removed computer of Members had created the room, and has made changes that its removal
+	// did not know. They stay in effect, unless the room is continued. It is reported for 30 days.
+	WarnRemovedCreator WarningKind = "removed-creator"
 	// WarnInviteEnded means that the newest invite that this device has made no longer works, because another device of
 	// Members, who had been removed before, was removed too. It is reported for a week, or until the next invite.
 	WarnInviteEnded WarningKind = "invite-ended"
@@ -218,4 +224,6 @@ var WarningKinds = []WarningKind{
 	WarnLeftBehind,
 	WarnVoidAdmission,
 	WarnMissedSettings,
+	WarnMissedMembers,
+	WarnRemovedCreator,
 }

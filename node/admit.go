@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
 )
@@ -26,6 +27,9 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	}
 	if !req.Declined && !r.View().Private() && n.rooms.IsUnlinkedFromMember(r.View(), req.Origin.Device) {
 		return wire.JoinReply{Refused: wire.RefusedUnlinked}
+	}
+	if refusal := n.refusalAfterContinuing(r, req); refusal != "" {
+		return wire.JoinReply{Refused: refusal}
 	}
 	if v := r.View(); v.RefusesToAdmit(req.Origin.Device) || v.HasLeftBehind(req.Origin.Device) {
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
@@ -87,6 +91,23 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 		reply.Admins, reply.Away = r.View().Approvers()
 	}
 	return reply
+}
+
+// refusalAfterContinuing returns why a request to join a continued room or a successor is refused, or "". The invites of a continued
+// room have ended, and the link of a successor does not work for a member who has been removed.
+func (n handler) refusalAfterContinuing(r *replica.Room, req wire.JoinRequest) string {
+	v, d := r.View(), req.Origin.Device
+	if v.IsContinued() && !v.Member[d] && !n.people.Linked.Has(d) && !req.Look && !req.Declined {
+		return wire.RefusedRevoked
+	}
+	old := n.rooms.Predecessor(r.ID)
+	if old == nil || req.Invite != (invite.Link{Secret: successorSecret(old.ID, r.ID)}).PublicKey() {
+		return ""
+	}
+	if _, isRemoved := v.RemovedAtMS[d]; isRemoved || v.Member[d] && v.RefusesToAdmit(d) {
+		return wire.RefusedRemoved
+	}
+	return ""
 }
 
 // answersJoins reports whether this node has joined r, as a member or as a mailbox.

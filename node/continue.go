@@ -141,18 +141,28 @@ func (n *Node) roomToContinue(ctx context.Context, ref string) (*replica.Room, e
 func (n *Node) planOffer(ctx context.Context, r *replica.Room, o chat.ContinueOptions) (roomview.Offer, *roomview.Legacy, error) {
 	now := n.host.Now()
 	offer := roomview.Offer{By: n.host.Device, WallMS: now.UnixMilli(), LostMS: cmp.Or(o.LostSince, now).UnixMilli()}
-	err := o.Check(now)
-	if err == nil {
-		offer.Without, err = n.devicesToLeaveBehind(ctx, r, o.Without)
-	}
+	var err error
+	offer.Without, err = n.devicesToLeaveBehind(ctx, r, o.Without)
 	if err != nil {
 		return offer, nil, err
+	}
+	v := r.View()
+	if acts := v.RemovedCreator; acts != nil { // nobody can name a device that is no member
+		offer.Without = append(offer.Without, v.Creator())
+		if o.LostSince.IsZero() && len(o.Without) == 0 {
+			offer.LostMS = min(offer.LostMS, acts.FirstMS-1)
+		}
+	}
+	switch {
+	case o.LostSince.After(now):
+		return offer, nil, chat.Errorf(chat.CodeInvalid, "The time of the loss is in the future.")
+	case !o.LostSince.IsZero() && len(offer.Without) == 0:
+		return offer, nil, chat.Errorf(chat.CodeInvalid, "A time of loss needs a computer to leave behind.")
 	}
 	legacy, err := r.Legacy(ctx, &offer)
 	if err != nil {
 		return offer, nil, err
 	}
-	v := r.View()
 	for _, m := range legacy.Members {
 		isGoing := m.Former || v.HasDeparted(m.Device) || v.Bars(m.Device)
 		if !isGoing && !slices.Contains(legacy.Guests, m.Device) && !slices.Contains(offer.Without, m.Device) {

@@ -191,10 +191,11 @@ func TestOwnersLastRemovalBarsTheMemberAndHerOtherDecisionsAreReported(t *testin
 		bob.until("the removal is repeated", func() bool { return !bob.replicaOf(lobby).View().Member[dee.device()] })
 		bob.tell("new secret")
 		switchOn(dee)
-		dee.FollowRoom(t.Context(), lobby, offer.Successor)
+		old := dee.state(lobby).ID
+		must(dee.FollowRoom(t.Context(), lobby, offer.Successor))(t)
 		time.Sleep(time.Minute)
-		if said := dee.said(); slices.Contains(said, "secret") || slices.Contains(said, "new secret") {
-			t.Errorf("Dee reads %q", said)
+		if earlier, later := dee.state(old), dee.state(offer.Successor); earlier.Last.Text == "secret" || later.State != chat.Failed {
+			t.Errorf("Dee has %+v and %+v", earlier, later)
 		}
 	})
 }

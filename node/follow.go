@@ -49,6 +49,11 @@ func errNoOffer(r *replica.Room) error {
 func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Offer) (chat.Room, error) {
 	v := old.View()
 	successor := n.rooms.Room(offer.Successor)
+	isThisOffer := func(o chat.Offer) bool { return o.Successor == offer.Successor.String() }
+	if i := slices.IndexFunc(v.Room.Offers, isThisOffer); i >= 0 && v.Room.Offers[i].FollowOn != "" && !isInside(successor) {
+		return chat.Room{}, chat.Errorf(chat.CodeForbidden, "The offer does not know this computer.").
+			WithHint("Follow it on your computer %s, which brings this one along.", v.Room.Offers[i].FollowOn)
+	}
 	if !isInside(successor) && !slices.Contains(offer.Kept, n.host.Device) {
 		return chat.Room{}, chat.Errorf(chat.CodeForbidden, "%s continues %s without this computer.",
 			v.TitleOf(offer.By), v.Meta.Name).
@@ -208,6 +213,13 @@ func (n *Node) withJoinedIncluded(old *roomview.View, offers []chat.Offer) []cha
 		}
 	}
 	return offers
+}
+
+// followGrant points a webhook at the successor of its room.
+func (n *Node) followGrant(g *chat.Grant) {
+	if id, isValid := devicebook.ID(g.Room); isValid && n.rooms.Room(id) != nil {
+		g.Room = n.rooms.Newest(n.rooms.Room(id)).ID.String()
+	}
 }
 
 // isInside reports whether this device takes part in a successor, which may be nil.

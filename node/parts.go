@@ -116,7 +116,11 @@ func (n *Node) Events(ctx context.Context) <-chan chat.Event {
 
 // Grants returns the valid access grants of a kind, sorted by username.
 func (n *Node) Grants(ctx context.Context, kind chat.GrantKind) ([]chat.Grant, error) {
-	return n.grants.Grants(ctx, kind)
+	grants, err := n.grants.Grants(ctx, kind)
+	for i := range grants {
+		n.followGrant(&grants[i])
+	}
+	return grants, err
 }
 
 // RevokeGrant revokes an access grant and closes the connections that use it.
@@ -131,7 +135,9 @@ func (n *Node) UseGrant(
 	kind chat.GrantKind,
 	secret string,
 ) (granted chat.Grant, ended context.Context, err error) {
-	return n.grants.UseGrant(ctx, kind, secret)
+	granted, ended, err = n.grants.UseGrant(ctx, kind, secret)
+	n.followGrant(&granted)
+	return granted, ended, err
 }
 
 // Export calls each with every final message of a room, in order, as a JSON object in the format of package

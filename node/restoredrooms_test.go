@@ -322,3 +322,43 @@ func TestRestoredDeviceRecoversItsDirectRoomWithAPersonWhoWasRemovedFromTheGroup
 		})
 	}
 }
+
+func TestBackupFromBeforeALinkIsLinkedAgain(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana", "Bob")[0]
+		backup := ana.backup()
+		desktop := ana.linkNew("desktop")
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		desktop.create("seeds")
+
+		ana = ana.restoredFrom(backup)
+		ana.until("it has the later room", func() bool { return ana.listed() == 2 })
+		if devices := must(ana.Devices(t.Context()))(t); len(devices) != 2 {
+			t.Errorf("the devices are %+v", devices)
+		}
+	})
+}
+
+func TestBackupFromBeforeALinkIsNotLinkedToADeviceThatWasRemoved(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana", "Bob")[0]
+		backup := ana.backup()
+		stolen := ana.linkNew("stolen")
+		time.Sleep(meetingTime)
+		switchOff(stolen)
+		noError(t, ana.RemoveDevice(t.Context(), "stolen"))
+		time.Sleep(meetingTime)
+		switchOff(ana)
+
+		ana = ana.restoredFrom(backup)
+		time.Sleep(meetingTime)
+		switchOn(stolen)
+		time.Sleep(time.Minute)
+		if ana.devices.Has(stolen.device()) {
+			t.Error("the removed device is linked again")
+		}
+	})
+}

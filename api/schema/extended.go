@@ -19,6 +19,7 @@ func offer(o chat.Offer) *pb.Offer {
 		Removed:         o.Removed,
 		Unlinks:         o.Unlinks,
 		Disputed:        o.Disputed,
+		FollowOn:        o.FollowOn,
 		LostSinceUnixMs: UnixMS(o.LostSince),
 	}
 }
@@ -33,6 +34,7 @@ func chatOffer(o *pb.Offer) chat.Offer {
 		Removed:   o.GetRemoved(),
 		Unlinks:   o.GetUnlinks(),
 		Disputed:  o.GetDisputed(),
+		FollowOn:  o.GetFollowOn(),
 		LostSince: ChatTime(o.GetLostSinceUnixMs()),
 	}
 }

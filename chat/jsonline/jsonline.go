@@ -252,9 +252,9 @@ func ChangeWords(m *chat.Message) string {
 	case m.Change.Overruled && m.Kind == chat.KindTimer:
 		return changed(m) + " (undone by what was done on another computer; messages that were written under it keep their timer)"
 	case m.Change.Overruled && m.Kind.SetsValue():
-		return changed(m) + " (without effect: a later change counts, or an administrator decided otherwise on another computer)"
+		return changed(m) + " (without effect: a later change counts, an administrator decided otherwise, or it came from a lost computer)"
 	case m.Change.Overruled:
-		return changed(m) + " (without effect: an administrator decided otherwise on another computer)"
+		return changed(m) + " (without effect: an administrator decided otherwise on another computer, or it came from a lost computer)"
 	}
 	return changed(m)
 }
@@ -361,9 +361,9 @@ func ChangeWordsOf(m *chat.Message, message string) string {
 	case m.Change.Overruled && m.Kind.Pins():
 		message += " (without effect: a later change counts, or only administrators may pin)"
 	case m.Change.Overruled && m.Kind == chat.KindDeleted:
-		message += " (without effect: that administrator's rights had been withdrawn)"
+		message += " (without effect: that administrator's rights had been withdrawn, or it came from a lost computer)"
 	case m.Change.Overruled:
-		message += " (without effect: a later change counts)"
+		message += " (without effect: a later change counts, or it came from a lost computer)"
 	}
 	//exhaustive:ignore
 	switch m.Kind {

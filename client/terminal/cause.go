@@ -22,6 +22,8 @@ var warningsWithoutDelay = []chat.WarningKind{
 	chat.WarnLateRefusal,
 	chat.WarnLeftBehind,
 	chat.WarnMissedSettings,
+	chat.WarnMissedMembers,
+	chat.WarnRemovedCreator,
 	chat.WarnInviteEnded,
 	chat.WarnReordered,
 	chat.WarnGuestOutOfReach,

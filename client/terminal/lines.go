@@ -279,6 +279,7 @@ type OfferLine struct {
 	LostSince time.Time `json:"lost_since,omitzero"`
 	Unlinks   []string  `json:"unlinks,omitempty"`
 	Disputed  bool      `json:"disputed,omitempty"`
+	FollowOn  string    `json:"follow_on,omitempty"`
 }
 
 // RoomLines returns rooms as JSON values.
@@ -316,6 +317,7 @@ func RoomLines(rs []chat.Room) []RoomLine {
 				LostSince: o.LostSince,
 				Unlinks:   o.Unlinks,
 				Disputed:  o.Disputed,
+				FollowOn:  o.FollowOn,
 			}
 			lines[i].Offers = append(lines[i].Offers, offer)
 		}

@@ -22,7 +22,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
 		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain, chat.WarnInviteEnded,
-		chat.WarnLeftBehind, chat.WarnVoidAdmission, chat.WarnMissedSettings:
+		chat.WarnLeftBehind, chat.WarnVoidAdmission, chat.WarnMissedSettings, chat.WarnMissedMembers, chat.WarnRemovedCreator:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -150,6 +150,12 @@ func trustWarning(w chat.Warning) (message, hint string) {
 			people)
 		hint = "If the removal should stand, an administrator must repeat it (tertulia members remove)."
 		return message, hint
+	case chat.WarnRemovedCreator:
+		message = fmt.Sprintf("A removed computer of %s has changed members or settings. The changes stand, because it had created the room.", people)
+		return message, fmt.Sprintf("If somebody else has that computer, undo them in a new room: tertulia rooms continue %.12s", w.RoomID)
+	case chat.WarnMissedMembers:
+		message = fmt.Sprintf("The offer to continue the room did not know %s, who had joined the earlier room.", people)
+		return message, "If they belong here, send them an invite (tertulia invite)."
 	case chat.WarnMissedSettings:
 		message = "The earlier room has changes of its name, settings or administrators that came too late for the offer to continue it."
 		return message, "They do not apply here, unless an administrator repeats them."

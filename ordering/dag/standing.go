@@ -37,3 +37,26 @@ func (g *Graph) StandingWithout(matches func(author ordering.DeviceKey, wallMS i
 	_, seconds := m.newestTimers(m.all)
 	return Standing{Members: m.known(), Mailboxes: roles.mailboxes, Settlers: roles.settlers, TimerSeconds: seconds, members: &m}
 }
+
+// CreatorActedUnseen returns the earliest and the latest wall clock of the creator's decisions and admissions that its removal by a linked
+// device did not know. Unlike those of other administrators, they stay in effect (H6). ok is false if there are none.
+func (g *Graph) CreatorActedUnseen() (firstMS, lastMS int64, ok bool) {
+	m := &g.members
+	removals, isOut := m.removals(m.all, m.creator.Device)
+	if !isOut {
+		return 0, 0, false
+	}
+	isAct := func(f *fact) bool {
+		return f.author == m.creator.Device && (f.kind == ordering.LineDecision || f.kind == ordering.KindAdmit)
+	}
+	var dates []int64
+	for i, f := range m.where(m.all, isAct) {
+		if !m.list[removals[0]].past.has(i) {
+			dates = append(dates, f.wallMS)
+		}
+	}
+	if len(dates) == 0 {
+		return 0, 0, false
+	}
+	return slices.Min(dates), slices.Max(dates), true
+}

@@ -2971,7 +2971,9 @@ type Offer struct {
 	// The user's own computers that following removes from the user's devices.
 	Unlinks []string `protobuf:"bytes,8,rep,name=unlinks,proto3" json:"unlinks,omitempty"`
 	// Another offer leaves the computer behind that has made this one.
-	Disputed      bool `protobuf:"varint,9,opt,name=disputed,proto3" json:"disputed,omitempty"`
+	Disputed bool `protobuf:"varint,9,opt,name=disputed,proto3" json:"disputed,omitempty"`
+	// The node id of the user's computer that can follow and bring this one along, if the offer does not know this one.
+	FollowOn      string `protobuf:"bytes,10,opt,name=follow_on,json=followOn,proto3" json:"follow_on,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3067,6 +3069,13 @@ func (x *Offer) GetDisputed() bool {
 		return x.Disputed
 	}
 	return false
+}
+
+func (x *Offer) GetFollowOn() string {
+	if x != nil {
+		return x.FollowOn
+	}
+	return ""
 }
 
 type ContinueRoomRequest struct {
@@ -17908,7 +17917,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rearlier_total\x18- \x01(\x04R\fearlierTotal\x12\x1c\n" +
 	"\tsuccessor\x18. \x01(\tR\tsuccessor\x12\x1b\n" +
 	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\x12\x1b\n" +
-	"\tkept_here\x180 \x01(\bR\bkeptHere\"\x83\x02\n" +
+	"\tkept_here\x180 \x01(\bR\bkeptHere\"\xa0\x02\n" +
 	"\x05Offer\x12\x1c\n" +
 	"\tsuccessor\x18\x01 \x01(\tR\tsuccessor\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\tR\x02by\x12\x19\n" +
@@ -17918,7 +17927,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aremoved\x18\x06 \x03(\tR\aremoved\x12+\n" +
 	"\x12lost_since_unix_ms\x18\a \x01(\x03R\x0flostSinceUnixMs\x12\x18\n" +
 	"\aunlinks\x18\b \x03(\tR\aunlinks\x12\x1a\n" +
-	"\bdisputed\x18\t \x01(\bR\bdisputed\"\x88\x01\n" +
+	"\bdisputed\x18\t \x01(\bR\bdisputed\x12\x1b\n" +
+	"\tfollow_on\x18\n" +
+	" \x01(\tR\bfollowOn\"\x88\x01\n" +
 	"\x13ContinueRoomRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x18\n" +
 	"\awithout\x18\x02 \x03(\tR\awithout\x12\x16\n" +

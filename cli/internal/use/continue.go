@@ -31,6 +31,7 @@ stolen. Any member can do this, and becomes the creator of the new room.
 
 The earlier messages stay readable above the new ones, and the room's name then means the
 new room. Each member decides whether to follow, with: tertulia rooms follow NAME
+Invites and requests to join end.
 
 Use --lost-since if somebody else may have the computer. Its messages since that time are
 marked. Its edits, votes, removals and changes of settings are undone, and whoever has joined
@@ -68,9 +69,6 @@ A computer of your own that you leave behind is also removed from your devices.`
 
 // previewContinuing returns the error that says what the command would do with --yes.
 func previewContinuing(ctx context.Context, c *client.Client, o *chat.ContinueOptions) error {
-	if err := o.Check(time.Now()); err != nil {
-		return err
-	}
 	members, err := c.Members(ctx, o.Room)
 	if err != nil {
 		return err
@@ -88,6 +86,8 @@ func previewContinuing(ctx context.Context, c *client.Client, o *chat.ContinueOp
 	}
 	who := "without " + words.List(names) + ". "
 	switch {
+	case len(names) == 0 && hasRemovedCreator(ctx, c, o.Room):
+		who = "without the changes that the removed computer of its creator has made, and without whoever that computer has let in."
 	case len(names) == 0:
 		who = "with all members."
 	case o.LostSince.IsZero():
@@ -101,6 +101,12 @@ func previewContinuing(ctx context.Context, c *client.Client, o *chat.ContinueOp
 	}
 	return chat.Errorf(chat.CodeInvalid, "This would offer to continue the room in a new one, %s", who).
 		WithHint("To make the offer, add --yes.")
+}
+
+// hasRemovedCreator reports whether a room has the warning chat.WarnRemovedCreator.
+func hasRemovedCreator(ctx context.Context, c *client.Client, room string) bool {
+	view, _ := c.View(ctx) // no warnings after an error
+	return slices.ContainsFunc(view.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnRemovedCreator && w.RoomID == room })
 }
 
 // tellCodesStay warns that the codes for phones of a room also open its successor.

@@ -4,7 +4,7 @@ package phrase
 const (
 	ContinueRoom    = "Continue without a lost computer"
 	ContinueWhy     = "If a computer that this conversation depends on is lost for good, any member can continue the conversation without it."
-	ContinueAbout   = "You create a new conversation with the same name, settings and admins. The earlier messages stay above it. Each member decides whether to follow you."
+	ContinueAbout   = "You create a new conversation with the same name, settings and admins. The earlier messages stay above it. Each member decides whether to follow you. Invites and requests to join end."
 	ContinueWithout = "Leave behind"
 	ContinueNobody  = "Nobody"
 	ContinueCodes   = "The codes for phones stay valid. Stop them if a computer that is left behind could know one."
@@ -27,6 +27,7 @@ const (
 	OfferDisputed   = "Careful: it comes from a computer that another offer leaves behind, and that may be in other hands."
 	OfferUnlinks    = "Following also removes {{.Names}} from your devices."
 	OfferExcludes   = "{{.Name}} continues this conversation in a new one, without this computer. To take part, ask for an invite."
+	OfferFollowOn   = "There is an offer to continue this conversation in a new one. Follow it on your computer {{.Name}}, which brings this one along."
 	RelayedExcludes = "{{.Name}} has followed an offer to continue this conversation in a new one, without this computer. To take part, ask for an invite."
 	OffersTitle     = "Follow to the new conversation"
 	OffersAbout     = "Follow only if you agree with who is left out. The member who offers becomes the creator of the new conversation."
@@ -38,6 +39,8 @@ const (
 	LeftBehindShort   = "Careful: may reach a lost computer"
 	LeftBehindDirect  = "Careful: one of your groups has gone on without the computer of {{.Names}}. If that computer is lost, whoever has it can read and write here. In a direct conversation, only blocking keeps your undelivered messages from it."
 	MissedSettings    = "Some of the earlier changes of the name, settings or admins came too late for the offer to continue this conversation. They do not apply here, unless an admin repeats them."
+	RemovedCreator    = "Careful: a removed computer of {{.Names}} has changed members or settings. The changes stand, because it had created this conversation. If somebody else has that computer, undo them: choose “Continue without a lost computer” under Conversation info → Advanced, and tick “Nobody”."
+	MissedMembers     = "The offer to continue this conversation did not know {{.Names}}, who had joined the earlier one. If they belong here, send them an invite."
 	LeaveReturns      = "If nobody else has followed to it yet, you return to the earlier conversation instead, and an offer of yours is withdrawn."
 	LeaveFollowing    = "You stop following, and return to the earlier conversation."
 

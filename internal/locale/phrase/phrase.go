@@ -57,7 +57,7 @@ const (
 	DeviceRemove      = "Remove the device “{{.Name}}”?"
 	DeviceRemoveSure  = "The device can no longer read new messages, but keeps what it already has. First download any files that only that device has. Invites that it may know will stop working, as will the codes for phones that it made."
 	DeviceRemoveLate  = "Members who are offline follow this only once they learn of it. What it writes from now on may still arrive: its messages are then marked, and its edits and its votes in open polls are undone."
-	DeviceRemoveAdmin = "What it did as an admin is undone, unless this computer has already heard of it. A deleted message returns, except on computers that have already erased it. A closed poll stays closed."
+	DeviceRemoveAdmin = "What it did as an admin is undone, unless this computer has already heard of it. A deleted message returns, except on computers that have already erased it. A closed poll stays closed. In a group that this device has created, its changes stand; the members are then warned, and can undo them."
 	DeviceGone        = "You removed this device using another of your devices, so it gets no new messages. Before you link it again or use a new invite, choose “Start afresh” in the window, under Settings → Devices."
 	StartAfresh       = "Start afresh"
 	StartAfreshAbout  = "Tertulia restarts with a new identity and without any conversation. You can then link this computer again, or use a new invite. Nothing is deleted: the present data moves to a folder beside {{.Folder}}."

@@ -10,6 +10,9 @@ import (
 
 // Offer says who offers to continue a room, and who is left out.
 func Offer(o *chat.Offer) string {
+	if !o.Included && o.FollowOn != "" {
+		return "There is an offer to continue the room in a new one. Follow it on your computer " + o.FollowOn + ", which brings this one along."
+	}
 	if !o.Included && o.Relayed {
 		return o.By + " has followed an offer to continue the room in a new one, without this computer."
 	}

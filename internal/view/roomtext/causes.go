@@ -187,6 +187,8 @@ var conflictPhrases = map[chat.WarningKind]string{
 	chat.WarnLateRefusal:    phrase.LateRefusal,
 	chat.WarnLeftBehind:     phrase.LeftBehindDirect,
 	chat.WarnMissedSettings: phrase.MissedSettings,
+	chat.WarnMissedMembers:  phrase.MissedMembers,
+	chat.WarnRemovedCreator: phrase.RemovedCreator,
 	chat.WarnInviteEnded:    phrase.InviteEnded,
 	chat.WarnReordered:      phrase.Reordered,
 }
@@ -197,6 +199,7 @@ var conflictsOfAll = []chat.WarningKind{
 	chat.WarnLateRefusal,
 	chat.WarnLeftBehind,
 	chat.WarnMissedSettings,
+	chat.WarnRemovedCreator,
 	chat.WarnReordered,
 }
 
@@ -208,7 +211,7 @@ func Conflicts(lang locale.Language, warnings []chat.Warning, r *chat.Room) stri
 // withConflicts adds a line to the banner for each conflict between computers that affects the user, or that the user can resolve.
 func withConflicts(lang locale.Language, banner string, warnings []chat.Warning, r *chat.Room) string {
 	for _, w := range warnings {
-		needsInvite := w.Kind == chat.WarnUninvited || w.Kind == chat.WarnInviteEnded
+		needsInvite := w.Kind == chat.WarnUninvited || w.Kind == chat.WarnInviteEnded || w.Kind == chat.WarnMissedMembers
 		mayInvite := needsInvite && MayInvite(r)
 		concernsAll := slices.Contains(conflictsOfAll, w.Kind)
 		concernsUser := concernsAll || r.Admin || mayInvite

@@ -9,6 +9,9 @@ import (
 
 // OfferText says who offers to continue a room, and who is left out.
 func OfferText(lang locale.Language, o *chat.Offer) string {
+	if !o.Included && o.FollowOn != "" {
+		return lang.Tr(phrase.OfferFollowOn, locale.Args{"Name": markup.VisibleLine(o.FollowOn)})
+	}
 	text := phrase.OfferWithout
 	switch {
 	case !o.Included && o.Relayed:

@@ -83,6 +83,11 @@ func (s *Sender) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outc
 // behind can still read that room. The refusal is temporary for a phone that has yet to move to the successor.
 func (s *Sender) checkNotContinued(ctx context.Context, v *roomview.View, drafts []chat.Draft) error {
 	addsContent := func(d chat.Draft) bool { return d.Kind != chat.KindDeleted }
+	if v.IsContinued() && !s.allowsReserved {
+		if newest := s.rooms.Newest(s.rooms.Room(v.Meta.ID)).View(); newest.Removed {
+			return chat.Errorf(chat.CodeForbidden, "This device is no longer a member of %s.", newest.Meta.Name)
+		}
+	}
 	if !v.IsContinued() || s.allowsReserved || !slices.ContainsFunc(drafts, addsContent) {
 		return nil
 	}

@@ -519,7 +519,7 @@ func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Dev
 		return wire.DevicesReply{Refused: wire.RefusedRemoved}
 	case req.Secret != "":
 		return ds.acceptLink(ctx, d, req)
-	case !ds.Has(d):
+	case !ds.Has(d) && !ds.recallLink(ctx, d, req.Facts):
 		return wire.DevicesReply{Refused: wire.RefusedLink}
 	case ds.merge(ctx, d, req.Facts) != nil:
 		return wire.DevicesReply{Refused: wire.RefusedBusy}

@@ -9,6 +9,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 )
 
 // IsCutOff reports whether d is a member of a successor of old, and is no member of old only because of a device that was left
@@ -24,19 +25,15 @@ func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, 
 		if successor == nil || !successor.View().Member[d] || successor.View().Bars(d) {
 			return false
 		}
-		offer := v.OfferOf(id, successor.View().Creator())
-		if offer == nil {
-			return false
-		}
-		if slices.Contains(offer.Kept, d) {
+		if v.Member[d] || v.Former(d) {
 			return isRemovedByFinder(ctx, old, d)
 		}
 		// Anybody else who was invited later gets no earlier messages.
 		owner, hasOwner := successor.View().Authors.Owner(d)
-		isRemovedSibling := func(kept ordering.DeviceKey) bool {
-			return v.Authors.IsOwnDevice(kept, owner.Person) && isRemovedByFinder(ctx, old, kept)
+		isRemovedSibling := func(m dag.Member) bool {
+			return v.Authors.IsOwnDevice(m.Device, owner.Person) && !v.HasLeftBehind(m.Device) && isRemovedByFinder(ctx, old, m.Device)
 		}
-		return hasOwner && !v.Member[d] && !v.Former(d) && slices.ContainsFunc(offer.Kept, isRemovedSibling)
+		return hasOwner && slices.ContainsFunc(v.Members, isRemovedSibling)
 	})
 }
 

@@ -56,7 +56,10 @@ func New(h *host.Host, rooms *registry.Registry, n node) *Follower {
 
 // Update does the work that is due for the successor of old. Call it after each change of the rooms or the connections.
 func (f *Follower) Update(ctx context.Context, old, successor *replica.Room) error {
+	if err := f.updateBars(ctx, old, successor); err != nil { // first, because the other steps rely on the bars
+		return err
+	}
 	f.passOfferOn(old, successor)
 	f.fetchIfCutOff(ctx, old, successor)
-	return errors.Join(f.barMissed(ctx, successor), f.unlinkLost(ctx, old, successor), f.repeatRemovals(ctx, old, successor))
+	return errors.Join(f.unlinkLost(ctx, old, successor), f.repeatRemovals(ctx, old, successor))
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"tertulia/node/internal/replica"
@@ -14,20 +15,25 @@ import (
 	"tertulia/p2p"
 )
 
-// barMissed makes successor bar the members that had been removed from the old room, as soon as this device learns of that.
-func (f *Follower) barMissed(ctx context.Context, successor *replica.Room) error {
+// updateBars makes a removal from either of the two rooms bar its member from the other, as soon as this device learns of it.
+func (f *Follower) updateBars(ctx context.Context, old, successor *replica.Room) (errs error) {
 	v := successor.View()
-	if slices.ContainsFunc(f.rooms.MissedByOffer(v), func(d ordering.DeviceKey) bool { return !v.Bars(d) }) {
-		return successor.Retitle(ctx)
+	lacksBar := slices.ContainsFunc(f.rooms.MissedByOffer(v), func(d ordering.DeviceKey) bool { return !v.Bars(d) })
+	lacksDeparture := slices.ContainsFunc(f.rooms.LeftEarlier(v), func(d ordering.DeviceKey) bool { return !v.HasDeparted(d) })
+	if lacksBar || lacksDeparture {
+		errs = successor.Retitle(ctx)
 	}
-	return nil
+	if before := old.View(); before.Legacy != nil && !maps.Equal(f.rooms.ExcludedLater(before), before.ExcludedLater) {
+		errs = errors.Join(errs, old.Retitle(ctx))
+	}
+	return errs
 }
 
 // unlinkLost removes the user's own devices that are left behind. They would otherwise learn of the successor, and link more
 // devices that join it. A device stays if somebody else has invited it to the successor.
 func (f *Follower) unlinkLost(ctx context.Context, old, successor *replica.Room) (errs error) {
 	for d := range old.View().LeftBehind {
-		if !f.node.IsLinked(d) {
+		if !f.node.IsLinked(d) || !isLost(old.View(), d) {
 			continue
 		}
 		isInvited, err := replica.Inspect(ctx, successor, func(c *core.Core) bool {
@@ -40,6 +46,14 @@ func (f *Follower) unlinkLost(ctx context.Context, old, successor *replica.Room)
 		errs = errors.Join(errs, err)
 	}
 	return errs
+}
+
+// isLost reports whether a followed offer leaves d behind, or d is a guest of a device that is left behind.
+func isLost(v *roomview.View, d ordering.DeviceKey) bool {
+	leavesBehind := func(o roomview.Offer) bool {
+		return slices.Contains(v.Followed, o.Successor) && slices.Contains(o.Without, d)
+	}
+	return slices.ContainsFunc(v.Offers, leavesBehind) || v.Legacy != nil && slices.Contains(v.Legacy.Guests, d)
 }
 
 // repeatRemovals lets an administrator remove from successor the devices that were removed from old without the knowledge of the

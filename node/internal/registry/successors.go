@@ -2,6 +2,7 @@ package registry
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"tertulia/chat"
@@ -56,6 +57,53 @@ func (g *Registry) MissedByOffer(successor *roomview.View) (devices []ordering.D
 		isExempt := d == offer.By || d == g.Host.Device || slices.Contains(successor.RemovalIDs, dag.RemovalID{Device: d})
 		if successor.Member[d] && !isExempt && old.Legacy.HasRemoved(d) {
 			devices = append(devices, d)
+		}
+	}
+	return devices
+}
+
+// Newest returns the room that stands for r: the last of the successors to which the user has followed, or r itself.
+func (g *Registry) Newest(r *replica.Room) *replica.Room {
+	for range earlier.MaxRooms {
+		followed := r.View().Followed
+		if len(followed) == 0 || g.Room(followed[len(followed)-1]) == nil {
+			break
+		}
+		r = g.Room(followed[len(followed)-1])
+	}
+	return r
+}
+
+// ExcludedLater returns the other members of the room of v that its successors have removed or left behind since, and that have
+// not been invited again. Each value is the date of that removal or loss, in Unix milliseconds.
+func (g *Registry) ExcludedLater(v *roomview.View) map[ordering.DeviceKey]int64 {
+	excluded := make(map[ordering.DeviceKey]int64)
+	var successors []*roomview.View
+	for _, id := range v.Followed {
+		if r := g.Room(id); r != nil {
+			successors = append(successors, r.View())
+			maps.Copy(excluded, r.View().RemovedAtMS)
+			maps.Copy(excluded, r.View().LeftBehind)
+		}
+	}
+	maps.DeleteFunc(excluded, func(d ordering.DeviceKey, _ int64) bool {
+		takesPart := func(s *roomview.View) bool { return s.Member[d] && !s.HasLeftBehind(d) }
+		isKnown := v.Member[d] || v.Former(d)
+		return !isKnown || d == g.Host.Device || slices.ContainsFunc(successors, takesPart)
+	})
+	return excluded
+}
+
+// LeftEarlier returns the members of a successor that have left the room that it continues, and have never written in the successor.
+func (g *Registry) LeftEarlier(successor *roomview.View) (devices []ordering.DeviceKey) {
+	predecessor := g.Predecessor(successor.Meta.ID)
+	if predecessor == nil {
+		return nil
+	}
+	for _, m := range predecessor.View().Members {
+		hasLeft := m.Former && !m.Removed
+		if hasLeft && successor.Member[m.Device] && successor.Chains[m.Device] == 0 && m.Device != g.Host.Device {
+			devices = append(devices, m.Device)
 		}
 	}
 	return devices

@@ -55,6 +55,10 @@ type siblings interface {
 	IsOffered(ordering.RoomID) bool
 	// MissedByOffer returns the members of a successor that had been removed from the room that it continues.
 	MissedByOffer(successor *roomview.View) []ordering.DeviceKey
+	// ExcludedLater returns the members of a continued room that its successors have removed or left behind since.
+	ExcludedLater(*roomview.View) map[ordering.DeviceKey]int64
+	// LeftEarlier returns the members of a successor that have left the room that it continues, and have never followed.
+	LeftEarlier(successor *roomview.View) []ordering.DeviceKey
 	// RoomCount returns the number of the node's rooms.
 	RoomCount() int
 	// NameOf returns a device's node id.

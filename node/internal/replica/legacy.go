@@ -2,6 +2,8 @@ package replica
 
 import (
 	"context"
+	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -17,14 +19,30 @@ import (
 
 // Legacy returns what the successor of an offer takes over from the room.
 func (r *Room) Legacy(ctx context.Context, o *roomview.Offer) (*roomview.Legacy, error) {
-	return ask(ctx, r.calls, func() *roomview.Legacy { return r.views.legacy([]roomview.Offer{*o}) })
+	offers := []roomview.Offer{*o}
+	return ask(ctx, r.calls, func() *roomview.Legacy { return r.views.legacy(offers, lostSince(offers)) })
 }
 
-// legacy returns the room without the changes that any of the offers disowns.
-func (vs *views) legacy(offers []roomview.Offer) *roomview.Legacy {
+// lostSince returns the earliest time of loss that the offers state for each device that they leave behind.
+func lostSince(offers []roomview.Offer) map[ordering.DeviceKey]int64 {
+	lost := make(map[ordering.DeviceKey]int64)
+	for i := range offers {
+		for _, d := range offers[i].Without {
+			if earlierMS, isListed := lost[d]; !isListed || offers[i].LostMS < earlierMS {
+				lost[d] = offers[i].LostMS
+			}
+		}
+	}
+	return lost
+}
+
+// legacy returns the room without the changes that some devices have dated after their values in lost, and without those of their
+// guests. The author of an offer is no guest.
+func (vs *views) legacy(offers []roomview.Offer, lost map[ordering.DeviceKey]int64) *roomview.Legacy {
 	g := vs.state.core.Graph()
 	isLost := func(d ordering.DeviceKey, wallMS int64) bool {
-		return slices.ContainsFunc(offers, func(o roomview.Offer) bool { return o.Disowns(d, wallMS) })
+		sinceMS, isListed := lost[d]
+		return isListed && wallMS > sinceMS
 	}
 	guests := slices.DeleteFunc(g.AdmittedBy(isLost), func(d ordering.DeviceKey) bool {
 		return slices.ContainsFunc(offers, func(o roomview.Offer) bool { return o.By == d })
@@ -60,14 +78,15 @@ func (vs *views) fillLeftBehind(v *roomview.View) {
 	if len(followed) == 0 {
 		return
 	}
-	v.Legacy = vs.legacy(followed)
-	v.GuestsOfLost = slices.DeleteFunc(slices.Clone(v.Legacy.Guests), func(d ordering.DeviceKey) bool {
-		return d == vs.Host.Device || slices.ContainsFunc(followed, func(o roomview.Offer) bool { return slices.Contains(o.Kept, d) })
-	})
-	v.LeftBehind = make(map[ordering.DeviceKey]bool)
-	for i := range followed {
-		for _, d := range slices.Concat(followed[i].Without, v.GuestsOfLost) {
-			v.LeftBehind[d] = true
+	v.ExcludedLater = vs.Siblings.ExcludedLater(v)
+	v.LeftBehind = make(map[ordering.DeviceKey]int64)
+	maps.Copy(v.LeftBehind, v.ExcludedLater)
+	maps.Copy(v.LeftBehind, lostSince(followed))
+	v.Legacy = vs.legacy(followed, v.LeftBehind)
+	for _, d := range v.Legacy.Guests {
+		isIncluded := slices.ContainsFunc(followed, func(o roomview.Offer) bool { return slices.Contains(o.Kept, d) })
+		if d != vs.Host.Device && !isIncluded {
+			v.LeftBehind[d] = math.MinInt64
 		}
 	}
 }
@@ -79,5 +98,12 @@ func (vs *views) addMissedByOffer(v *roomview.View) {
 			v.Missed = make(map[ordering.DeviceKey]ordering.DeviceKey)
 		}
 		v.Missed[d] = ordering.DeviceKey{}
+	}
+}
+
+// addLeftEarlier counts a member of a successor as departing if it has left the earlier room instead of following.
+func (vs *views) addLeftEarlier(v *roomview.View) {
+	for _, d := range vs.Siblings.LeftEarlier(v) {
+		v.Departures[d] = 0
 	}
 }

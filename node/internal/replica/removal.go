@@ -133,15 +133,17 @@ func (s *strangers) isAdmin(d ordering.DeviceKey) bool {
 }
 
 // removes reports whether the verified run v removes this device from the room, and was written by a known
-// administrator or by another device of the same person. If this device has removed that one too, the removal counts
-// only from a member, which has accepted it.
+// administrator or by another device of the same person. If that device or the creator has been removed too, the removal
+// counts only from a member, which has accepted it.
 func (s *strangers) removes(sender ordering.DeviceKey, v ordering.Verified) bool {
 	e := v.Run().First()
 	gone, removes := e.Excludes()
 	if !removes || gone != s.Host.Device {
 		return false
 	}
-	isAcceptedByMember := e.Room == s.ID && e.Consented() && s.state.core.Graph().IsMember(sender)
+	g := s.state.core.Graph()
+	outlastsItsAuthor := e.Consented() || e.Origin.Device == g.Creator().Device
+	isAcceptedByMember := e.Room == s.ID && outlastsItsAuthor && g.IsMember(sender)
 	return isAcceptedByMember || s.mayRemove(e)
 }
 

@@ -331,6 +331,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Missed = vs.missedDevices(v)
 	vs.addMissedByOffer(v)
 	vs.addMissedDepartures(v)
+	vs.addLeftEarlier(v)
 	v.LostInvite = vs.lostInvite(v)
 	v.Rules = entrytext.RulesOf(g)
 	if vs.lines.phoneDecisions.isShared {
@@ -345,6 +346,9 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Offers, v.Followed = vs.lines.offers, vs.lines.followed
 	vs.fillLeftBehind(v)
 	v.Keepers = vs.lines.keepers.texts
+	if firstMS, lastMS, hasActed := g.CreatorActedUnseen(); hasActed {
+		v.RemovedCreator = &roomview.UnseenActs{FirstMS: firstMS, LastMS: lastMS}
+	}
 	v.Overruled = slices.Concat(g.Overruled(), g.LostAppointments(), vs.lines.description.void, vs.lines.picture.void)
 	vs.presence.Schedule(vs.Host.Now()) // send the known receipts to new members
 }
@@ -392,9 +396,10 @@ func copyMembers(v, old *roomview.View) {
 	v.Offers = old.Offers
 	v.Followed = old.Followed
 	v.LeftBehind = old.LeftBehind
-	v.GuestsOfLost = old.GuestsOfLost
+	v.ExcludedLater = old.ExcludedLater
 	v.Legacy = old.Legacy
 	v.Keepers = old.Keepers
+	v.RemovedCreator = old.RemovedCreator
 }
 
 // fillReceipts fills in delivery status and read receipts, recomputing them only if they changed.

@@ -52,3 +52,6 @@ func (l *Legacy) HasRemoved(d ordering.DeviceKey) bool {
 	m, _ := l.Member(d)
 	return m.Removed && !m.Unlinked
 }
+
+// UnseenActs has the dates of the first and the last of some decisions, in Unix milliseconds.
+type UnseenActs struct{ FirstMS, LastMS int64 }

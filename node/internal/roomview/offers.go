@@ -112,14 +112,17 @@ func (v *View) Creator() ordering.DeviceKey {
 }
 
 // HasLeftBehind reports whether the user has followed an offer that leaves d behind, or the device
-// through which d has come in since the loss.
-func (v *View) HasLeftBehind(d ordering.DeviceKey) bool { return v.LeftBehind[d] }
+// through which d has come in since the loss. It is also true for a device that a successor has excluded.
+func (v *View) HasLeftBehind(d ordering.DeviceKey) bool {
+	_, isLeftBehind := v.LeftBehind[d]
+	return isLeftBehind
+}
 
-// IsDisowned reports whether an offer that the user has followed disowns what d wrote at wallMS. The device may be stolen, so
+// IsDisowned reports whether d was lost or excluded when it wrote a line at wallMS. The device may be stolen, so
 // such a line must not change the messages and cards that the successor shows.
 func (v *View) IsDisowned(d ordering.DeviceKey, wallMS int64) bool {
-	disowns := func(o Offer) bool { return slices.Contains(v.Followed, o.Successor) && o.Disowns(d, wallMS) }
-	return slices.Contains(v.GuestsOfLost, d) || slices.ContainsFunc(v.Offers, disowns)
+	sinceMS, isLeftBehind := v.LeftBehind[d]
+	return isLeftBehind && wallMS > sinceMS
 }
 
 // MayBeDisowned reports whether an offer that the user may still follow, if only after an invite, disowns a line.
@@ -144,8 +147,9 @@ func (v *View) OpenOffers() (open []chat.Offer) {
 			Successor: o.Successor.String(),
 			By:        v.TitleOf(by),
 			Relayed:   by != o.By,
-			LeftOut:   v.computersMissingFrom(o.Kept),
-			Included:  slices.Contains(o.Kept, v.Origin.Device),
+			LeftOut:   v.leftOutBy(o),
+			FollowOn:  v.followingDevice(o),
+			Included:  slices.Contains(o.Kept, v.Origin.Device) && !v.wasRemovedBeforeLoss(v.Origin.Device, o),
 			Removed:   v.removedSinceLoss(o),
 			Unlinks:   v.ownComputersAmong(o.Without),
 			Disputed:  v.isDisputed(o),
@@ -188,14 +192,40 @@ func (v *View) isDisputed(o *Offer) bool {
 	return slices.ContainsFunc(v.Offers, func(other Offer) bool { return slices.Contains(other.Without, o.By) })
 }
 
-// computersMissingFrom names the members that are not among the given devices.
-func (v *View) computersMissingFrom(devices []ordering.DeviceKey) (names []string) {
+// wasRemovedBeforeLoss reports whether an administrator's removal of d is dated before the loss that an offer states.
+func (v *View) wasRemovedBeforeLoss(d ordering.DeviceKey, o *Offer) bool {
+	removedAtMS, isRemoved := v.RemovedAtMS[d]
+	return isRemoved && removedAtMS <= o.LostMS
+}
+
+// leftOutBy names the members that do not come along with an offer. That includes those who were removed since the loss.
+func (v *View) leftOutBy(o *Offer) (names []string) {
 	for _, m := range v.Members {
-		if !m.Former && !slices.Contains(devices, m.Device) {
+		isRemovedSince := v.RemovedAtMS[m.Device] > o.LostMS && o.LostMS < o.WallMS
+		if (!m.Former || isRemovedSince) && !slices.Contains(o.Kept, m.Device) && v.includedSibling(m.Device, o) == nil {
 			names = append(names, v.ComputerOf(m.Device))
 		}
 	}
 	return names
+}
+
+// includedSibling returns a device that an offer includes, and that will bring its linked device d along. It returns nil if there is none.
+func (v *View) includedSibling(d ordering.DeviceKey, o *Offer) *ordering.DeviceKey {
+	siblings := v.DevicesWith(d)
+	isLost := func(sibling ordering.DeviceKey) bool { return slices.Contains(o.Without, sibling) }
+	i := slices.IndexFunc(siblings, func(sibling ordering.DeviceKey) bool { return slices.Contains(o.Kept, sibling) })
+	if i < 0 || slices.ContainsFunc(siblings, isLost) { // the lost device may have linked d
+		return nil
+	}
+	return &siblings[i]
+}
+
+// followingDevice returns the value of [chat.Offer.FollowOn].
+func (v *View) followingDevice(o *Offer) string {
+	if sibling := v.includedSibling(v.Origin.Device, o); sibling != nil && !slices.Contains(o.Kept, v.Origin.Device) {
+		return v.Names[*sibling]
+	}
+	return ""
 }
 
 // ComputerOf returns the title of a device together with its node id.

@@ -121,6 +121,8 @@ type View struct {
 	// Renames lists the changes of the room's name that compete, in no particular order.
 	Renames []ordering.EntryID
 
+	// RemovedCreator describes the decisions of a creator's device that its removal did not know. It is nil if there are none.
+	RemovedCreator *UnseenActs
 	// Keepers has each device's newest announcement as a keeper (keepers.go).
 	Keepers map[ordering.DeviceKey]string
 
@@ -133,10 +135,11 @@ type View struct {
 	// UnlinkedAtMS has the former members that their owners have removed, with the date of that removal.
 	UnlinkedAtMS map[ordering.DeviceKey]int64
 	RemovedAtMS  map[ordering.DeviceKey]int64 // the same for the devices that an administrator has removed
-	// LeftBehind has the devices that those successors leave behind, and GuestsOfLost.
-	LeftBehind map[ordering.DeviceKey]bool
-	// GuestsOfLost has the devices in Legacy.Guests, except for this one and those that a followed offer includes.
-	GuestsOfLost []ordering.DeviceKey
+	// LeftBehind has the devices that those successors leave behind, their guests, and ExcludedLater. What a device has dated
+	// after its value, in Unix milliseconds, is disowned.
+	LeftBehind map[ordering.DeviceKey]int64
+	// ExcludedLater has the members that a successor has removed, or has left behind in turn, with the same kind of value.
+	ExcludedLater map[ordering.DeviceKey]int64
 	// Legacy is the room without what the followed offers disown. It is nil unless the room is continued.
 	Legacy *Legacy
 

@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -46,6 +47,10 @@ func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all
 	}
 	if rp.hasLateRefusal(v) {
 		add(chat.WarnLateRefusal, v.Room.With.Called())
+	}
+	if acts := v.RemovedCreator; acts != nil && !v.IsContinued() && rp.host.Since(time.UnixMilli(acts.LastMS)) < conflictTTL {
+		owner, _ := v.OwnerOf(v.Creator())
+		add(chat.WarnRemovedCreator, cmp.Or(owner.Name, v.TitleOf(v.Creator())))
 	}
 	add(chat.WarnLeftBehind, rp.ownersOfLeftBehind(v)...)
 	return append(all, rp.successorWarnings(v)...)

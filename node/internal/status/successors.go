@@ -1,18 +1,19 @@
 package status
 
 import (
+	"slices"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
 )
 
 const missedSettingsTTL = 7 * 24 * time.Hour
 
-// successorWarnings returns a warning if the room of v continues another, whose settings have changed without the knowledge of
-// the offer's author.
-func (rp *Reporter) successorWarnings(v *roomview.View) []chat.Warning {
-	if v.Private() || v.IsContinued() {
+// successorWarnings returns the warnings about what the offer that has led to the room of v has missed.
+func (rp *Reporter) successorWarnings(v *roomview.View) (all []chat.Warning) {
+	if v.Private() || v.IsContinued() || !v.Inside() {
 		return nil
 	}
 	predecessor := rp.rooms.Predecessor(v.Meta.ID)
@@ -21,12 +22,30 @@ func (rp *Reporter) successorWarnings(v *roomview.View) []chat.Warning {
 	}
 	old := predecessor.View()
 	offer := old.OfferOf(v.Meta.ID, v.Creator())
+	if offer == nil || old.Legacy == nil {
+		return nil
+	}
+	age := rp.host.Since(time.UnixMilli(offer.WallMS))
 	// A device that lacks the offer's line may also lack changes that the author knew.
-	if offer == nil || offer.Arrival == 0 || old.Legacy == nil || rp.host.Since(time.UnixMilli(offer.WallMS)) >= missedSettingsTTL {
-		return nil
+	if offer.Arrival != 0 && age < missedSettingsTTL && old.Legacy.Digest(offer.Kept) != offer.Settings {
+		all = append(all, chat.Warning{Kind: chat.WarnMissedSettings, Room: v.Meta.Name, RoomID: v.Room.ID})
 	}
-	if old.Legacy.Digest(offer.Kept) == offer.Settings {
-		return nil
+	if names := missedMembers(old, v); age < conflictTTL && len(names) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnMissedMembers, Members: names, Room: v.Meta.Name, RoomID: v.Room.ID})
 	}
-	return []chat.Warning{{Kind: chat.WarnMissedSettings, Room: v.Meta.Name, RoomID: v.Room.ID}}
+	return all
+}
+
+// missedMembers names the people of the room old who were never admitted to its successor, and are not left behind.
+func missedMembers(old, successor *roomview.View) (names []string) {
+	isKnownThere := func(d ordering.DeviceKey) bool { return successor.Member[d] || successor.Former(d) }
+	for _, m := range old.Legacy.Members {
+		d := m.Device
+		isGone := m.Former || old.HasDeparted(d) || old.Bars(d)
+		if !isGone && !isKnownThere(d) && !slices.ContainsFunc(old.DevicesWith(d), isKnownThere) {
+			names = append(names, old.TitleOf(old.FirstOf(d)))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
