@@ -191,3 +191,44 @@ func TestChangesByTheRemovedComputerOfTheCreatorAreReportedAndUndoneByContinuing
 		bob.follows()
 	})
 }
+
+func TestAdministratorWhoWasDemotedInTheSuccessorDecidesNothingThroughTheEarlierRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ctx := t.Context()
+		all := acquainted(t, "Ana", "Bob", "Jon", "Kat")
+		ana, bob, jon, kat := all[0], all[1], all[2], all[3]
+		noError(t, ana.PromoteMember(ctx, lobby, "Jon"))
+		kat.tell("my proposal")
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		bob.continues("Ana")
+		kat.follows()
+		noError(t, bob.DemoteMember(ctx, lobby, "Jon"))
+		time.Sleep(meetingTime)
+
+		must(jon.Send(ctx, chat.Draft{Room: lobby, Kind: chat.KindDeleted, ReplyTo: jon.withText("my proposal").ID}))(t)
+		jon.expel(kat)
+		time.Sleep(2 * time.Minute)
+		for _, r := range []*rig{bob, kat} {
+			if room := r.state(lobby); room.Members != 3 || !slices.Contains(r.said(), "my proposal") {
+				t.Errorf("%s has %d members, and shows %q", r.NodeID(), room.Members, r.said())
+			}
+		}
+	})
+}
+
+func TestNewcomerWhoWaitsForApprovalIsToldWhenTheRoomIsContinued(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana", "Bob")[0]
+		noError(t, ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		newcomer := start(t, loopback(t, "newcomer"))
+		must(newcomer.JoinRoom(t.Context(), ana.invite(chat.InviteOptions{})))(t)
+		ana.untilNewcomers(1)
+		ana.continues()
+		if room := newcomer.untilState(lobby, chat.Failed); room.Waiting.Reason != chat.WaitRevoked {
+			t.Errorf("the newcomer is told %q", room.Waiting.Reason)
+		}
+	})
+}

@@ -138,8 +138,8 @@ func (n *Node) runKeeper(ctx context.Context) {
 
 // updateKeeper starts, updates or deletes the keeper's mailbox, and announces its links. The caller must hold n.keeper.mu.
 func (n *Node) updateKeeper(ctx context.Context) (errs error) {
-	if ctx.Err() != nil {
-		return nil
+	if err := ctx.Err(); err != nil { // rooms that are stopping must not look as if they were no longer kept
+		return err
 	}
 	var holding []*replica.Room
 	for _, r := range n.rooms.All() {

@@ -26,8 +26,10 @@ const (
 
 	// derivationMask selects the bits of an address from which BEP 42 derives the first 21 bits of an ID.
 	derivationMask uint32 = 0x030f3fff
-	numberBits            = 24
 )
+
+// numberBits is the size of a node's number.
+const numberBits = 24
 
 // node has the first 40 bits of a node's ID, followed by its number. The seed has the number 0.
 type node uint64

@@ -23,7 +23,9 @@ func (f *Follower) updateBars(ctx context.Context, old, successor *replica.Room)
 	if lacksBar || lacksDeparture {
 		errs = successor.Retitle(ctx)
 	}
-	if before := old.View(); before.Legacy != nil && !maps.Equal(f.rooms.ExcludedLater(before), before.ExcludedLater) {
+	before := old.View()
+	isCurrent := maps.Equal(f.rooms.ExcludedLater(before), before.ExcludedLater) && slices.Equal(f.rooms.DemotedLater(before), before.DemotedLater)
+	if before.Legacy != nil && !isCurrent {
 		errs = errors.Join(errs, old.Retitle(ctx))
 	}
 	return errs

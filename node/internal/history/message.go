@@ -45,7 +45,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	if m.Kind.SetsValue() && !m.Change.Overruled {
 		m.Change.Overruled = slices.Contains(v.Overruled, row.ID) || h.standsBehindWinner(ctx, r, &m, &row)
 	}
-	if m.Change.By != "" && !m.Kind.Changes() && v.IsDisowned(row.ID.Origin.Device, row.WallMS) {
+	if m.Change.By != "" && !m.Kind.Changes() && v.IsDecisionDisowned(row.ID.Origin.Device, row.WallMS) {
 		m.Change.Overruled = true
 	}
 	m.Mine = isOwnAdminAction(ctx, r, v, &m, &row) || h.isMine(ctx, row.ClientKey)

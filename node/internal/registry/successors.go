@@ -94,6 +94,24 @@ func (g *Registry) ExcludedLater(v *roomview.View) map[ordering.DeviceKey]int64 
 	return excluded
 }
 
+// DemotedLater returns the administrators of the room of v that are ordinary members of the room that stands for it.
+func (g *Registry) DemotedLater(v *roomview.View) (devices []ordering.DeviceKey) {
+	if !v.IsContinued() {
+		return nil
+	}
+	successor := g.Room(v.Followed[len(v.Followed)-1])
+	if successor == nil {
+		return nil
+	}
+	newest := g.Newest(successor).View()
+	for _, m := range v.Members {
+		if m.Admin > 0 && newest.Inside() && newest.Member[m.Device] && !newest.IsAdmin(m.Device) {
+			devices = append(devices, m.Device)
+		}
+	}
+	return devices
+}
+
 // LeftEarlier returns the members of a successor that have left the room that it continues, and have never written in the successor.
 func (g *Registry) LeftEarlier(successor *roomview.View) (devices []ordering.DeviceKey) {
 	predecessor := g.Predecessor(successor.Meta.ID)

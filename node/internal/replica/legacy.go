@@ -19,8 +19,8 @@ import (
 
 // Legacy returns what the successor of an offer takes over from the room.
 func (r *Room) Legacy(ctx context.Context, o *roomview.Offer) (*roomview.Legacy, error) {
-	offers := []roomview.Offer{*o}
-	return ask(ctx, r.calls, func() *roomview.Legacy { return r.views.legacy(offers, lostSince(offers)) })
+	followed := &roomview.View{LeftBehind: lostSince([]roomview.Offer{*o})}
+	return ask(ctx, r.calls, func() *roomview.Legacy { return r.views.legacy(followed, []roomview.Offer{*o}) })
 }
 
 // lostSince returns the earliest time of loss that the offers state for each device that they leave behind.
@@ -36,18 +36,16 @@ func lostSince(offers []roomview.Offer) map[ordering.DeviceKey]int64 {
 	return lost
 }
 
-// legacy returns the room without the changes that some devices have dated after their values in lost, and without those of their
-// guests. The author of an offer is no guest.
-func (vs *views) legacy(offers []roomview.Offer, lost map[ordering.DeviceKey]int64) *roomview.Legacy {
+// legacy returns the room without the changes that v disowns, and without those by the guests of the devices that v has left behind.
+// The author of an offer is no guest.
+func (vs *views) legacy(v *roomview.View, offers []roomview.Offer) *roomview.Legacy {
 	g := vs.state.core.Graph()
-	isLost := func(d ordering.DeviceKey, wallMS int64) bool {
-		sinceMS, isListed := lost[d]
-		return isListed && wallMS > sinceMS
-	}
-	guests := slices.DeleteFunc(g.AdmittedBy(isLost), func(d ordering.DeviceKey) bool {
+	guests := slices.DeleteFunc(g.AdmittedBy(v.IsDisowned), func(d ordering.DeviceKey) bool {
 		return slices.ContainsFunc(offers, func(o roomview.Offer) bool { return o.By == d })
 	})
-	isDisowned := func(d ordering.DeviceKey, wallMS int64) bool { return isLost(d, wallMS) || slices.Contains(guests, d) }
+	isDisowned := func(d ordering.DeviceKey, wallMS int64) bool {
+		return v.IsDecisionDisowned(d, wallMS) || slices.Contains(guests, d)
+	}
 	ignores := func(row *storage.Row) bool { return isDisowned(row.ID.Origin.Device, row.WallMS) }
 	standing := g.StandingWithout(isDisowned)
 	name, err := vs.pending.nameWithout(vs.state.ctx, ignores)
@@ -79,10 +77,11 @@ func (vs *views) fillLeftBehind(v *roomview.View) {
 		return
 	}
 	v.ExcludedLater = vs.Siblings.ExcludedLater(v)
+	v.DemotedLater = vs.Siblings.DemotedLater(v)
 	v.LeftBehind = make(map[ordering.DeviceKey]int64)
 	maps.Copy(v.LeftBehind, v.ExcludedLater)
 	maps.Copy(v.LeftBehind, lostSince(followed))
-	v.Legacy = vs.legacy(followed, v.LeftBehind)
+	v.Legacy = vs.legacy(v, followed)
 	for _, d := range v.Legacy.Guests {
 		isIncluded := slices.ContainsFunc(followed, func(o roomview.Offer) bool { return slices.Contains(o.Kept, d) })
 		if d != vs.Host.Device && !isIncluded {

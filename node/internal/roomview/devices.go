@@ -30,6 +30,9 @@ func (v *View) IsAfterUnlinking(line *storage.Row) bool {
 // MayBeByFinder reports whether a line was written after its device was unlinked or lost. Somebody else
 // may have that device, so the line may not be by the person whose key has signed it.
 func (v *View) MayBeByFinder(line *storage.Row) bool {
+	if line.Kind == ordering.LineDecision && v.IsDecisionDisowned(line.ID.Origin.Device, line.WallMS) {
+		return true
+	}
 	return v.IsAfterUnlinking(line) || v.IsDisowned(line.ID.Origin.Device, line.WallMS)
 }
 

@@ -125,6 +125,13 @@ func (v *View) IsDisowned(d ordering.DeviceKey, wallMS int64) bool {
 	return isLeftBehind && wallMS > sinceMS
 }
 
+// IsDecisionDisowned is like IsDisowned for an administrator's decision. It is also true if the decision is dated after an offer, and
+// its author is no administrator of the successor.
+func (v *View) IsDecisionDisowned(d ordering.DeviceKey, wallMS int64) bool {
+	isEarlier := func(o Offer) bool { return slices.Contains(v.Followed, o.Successor) && o.WallMS < wallMS }
+	return v.IsDisowned(d, wallMS) || slices.Contains(v.DemotedLater, d) && slices.ContainsFunc(v.Offers, isEarlier)
+}
+
 // MayBeDisowned reports whether an offer that the user may still follow, if only after an invite, disowns a line.
 func (v *View) MayBeDisowned(line *storage.Row) bool {
 	return !v.IsContinued() && slices.ContainsFunc(v.Offers, func(o Offer) bool {
