@@ -44,8 +44,8 @@ func (p *internetPaths) Wants(d ordering.DeviceKey) bool {
 func (p *internetPaths) Connected(d ordering.DeviceKey) bool { return hasConn(p.base.host, idOf(d)) }
 
 // OpenPorts fails in a simulated network, which has no QUIC socket.
-func (p *internetPaths) OpenPorts(ctx context.Context, packet []byte, to netip.AddrPort, ttls []int) error {
-	return p.sockets.OpenPorts(ctx, packet, to, ttls)
+func (p *internetPaths) OpenPorts(ctx context.Context, packet []byte, to netip.AddrPort, ports int, ttls []int) error {
+	return p.sockets.OpenPorts(ctx, packet, to, ports, ttls)
 }
 
 // DirectAddrs returns the local addresses of the QUIC sockets, IPv4 first, and then the ports that the router forwards.

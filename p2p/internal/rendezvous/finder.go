@@ -33,9 +33,9 @@ type Network interface {
 	// Send and SendWithTTL transmit a packet from the QUIC socket.
 	Send(packet []byte, to netip.AddrPort) error
 	SendWithTTL(packet []byte, to netip.AddrPort, ttl int) error
-	// OpenPorts sends a packet to an address from one new socket for each TTL, and waits for a packet from that address.
+	// OpenPorts sends a packet to an address from so many new sockets, at first with the given TTLs, and waits for a packet from that address.
 	// After a nil result, Send and Dial reach the address through the socket that has received it.
-	OpenPorts(ctx context.Context, packet []byte, to netip.AddrPort, ttls []int) error
+	OpenPorts(ctx context.Context, packet []byte, to netip.AddrPort, ports int, ttls []int) error
 	// DirectAddrs returns the addresses of the QUIC sockets on this computer and at forwarded ports.
 	DirectAddrs() []netip.AddrPort
 	// Wants reports whether the node tries to stay connected to a member.

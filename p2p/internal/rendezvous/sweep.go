@@ -4,7 +4,6 @@ import (
 	"context"
 	"math/rand/v2"
 	"net/netip"
-	"slices"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -32,9 +31,9 @@ const (
 	lowestRandomPort = 1024
 )
 
-// portTTLs has the TTL of each opened port. The normal one (0) passes any number of routers of a mobile network, but may spoil its
-// port at a careless router on the other side (punch.go).
-var portTTLs = slices.Repeat([]int{0, 3, 0, 6}, openedPorts/4)
+// portTTLs has the TTLs of the first packets from each opened port, 4 s apart. Only the normal TTL, which follows, passes any number
+// of routers of a mobile network. It comes last, because a packet that reaches a careless router (punch.go) spoils the rest of the sweep.
+var portTTLs = []int{3, 3, 6}
 
 // sweepLimits is shared by the punches of a Finder.
 type sweepLimits struct {
@@ -84,7 +83,7 @@ func (p *punch) openPorts(ctx context.Context, packet probe, peer record) {
 		return
 	}
 	f.punchBytes.Add(openedPorts * probeBytes)
-	if err := f.cfg.Network.OpenPorts(ctx, packet[:], peer.public, portTTLs); err != nil {
+	if err := f.cfg.Network.OpenPorts(ctx, packet[:], peer.public, openedPorts, portTTLs); err != nil {
 		f.cfg.Log.Debug("no opened port was hit", "addr", peer.public, "err", err)
 		return
 	}

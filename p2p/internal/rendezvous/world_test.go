@@ -27,7 +27,7 @@ const (
 	plain      router = iota // lets in only replies
 	careless                 // like plain, but an unsolicited packet changes the port for its sender
 	random                   // uses another port for each destination
-	strict                   // like random, but with too few ports for each computer to open more
+	strict                   // like random, but a computer cannot open more ports, and no sweep hits those that it has
 	forwarding               // lets everything in
 	noUDP
 )
@@ -145,8 +145,12 @@ func (c *computer) leave(to netip.AddrPort) netip.AddrPort {
 	if time.Since(f.used) > flowLifetime {
 		f.port = listenPort
 		spoiled := c.router == careless && time.Since(c.strays[to]) < flowLifetime
-		if spoiled || c.router == random || c.router == strict {
-			f.port = uint16(10_000 + len(c.flows) + int(to.Addr().As4()[3])*100)
+		spread := len(c.flows) + int(to.Addr().As4()[3])*100
+		switch {
+		case c.router == strict:
+			f.port = uint16(1 + spread%(lowestRandomPort-1))
+		case spoiled || c.router == random:
+			f.port = uint16(10_000 + spread)
 		}
 	}
 	f.used = time.Now()
@@ -204,9 +208,9 @@ func (c *computer) SendWithTTL(_ []byte, to netip.AddrPort, _ int) error {
 	return nil
 }
 
-func (c *computer) OpenPorts(ctx context.Context, _ []byte, to netip.AddrPort, ttls []int) error {
+func (c *computer) OpenPorts(ctx context.Context, _ []byte, to netip.AddrPort, ports int, _ []int) error {
 	o := &opening{hit: make(chan struct{})}
-	for range ttls {
+	for range ports {
 		o.ports = append(o.ports, uint16(lowestRandomPort+rand.N(60_000)))
 	}
 	c.w.mu.Lock()

@@ -18,8 +18,8 @@ import (
 // that peer, as a detour. QUIC keeps its single socket, and sees the peer's real address.
 
 const (
-	// reopenInterval is how often the sockets of OpenPorts send again, in case a packet was lost before it reached the router.
-	reopenInterval = 5 * time.Second
+	// reopenInterval is how often the sockets of OpenPorts send again, in case a packet was lost or expired before it reached the router.
+	reopenInterval = 4 * time.Second
 	// detourIdle ends a detour on which nothing arrives. QUIC sends keep-alives far more often.
 	detourIdle = time.Minute
 	maxPacket  = 1500 // bytes
@@ -33,25 +33,25 @@ type detour struct {
 	self netip.AddrPort
 }
 
-// OpenPorts sends a packet to a peer from as many new sockets as there are ttls, each with its TTL; 0 selects the normal one.
+// OpenPorts repeatedly sends a packet to a peer from so many new sockets. The first repetitions have the given TTLs, and later ones the normal TTL.
 // It waits until one of the sockets gets a packet from the peer, or ctx is done. After a nil result, the QUIC socket exchanges its
 // packets with that peer through that socket.
-func (m *Mux) OpenPorts(ctx context.Context, packet []byte, peer netip.AddrPort, ttls []int) error {
+func (m *Mux) OpenPorts(ctx context.Context, packet []byte, peer netip.AddrPort, ports int, ttls []int) error {
 	s := m.socketFor(peer.Addr())
 	if s == nil || !peer.Addr().Is4() {
 		return errNoSocket
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	hits := make(chan *net.UDPConn, len(ttls))
+	hits := make(chan *net.UDPConn, ports)
 	var waits sync.WaitGroup
-	for _, ttl := range ttls {
+	for range ports {
 		conn, err := net.ListenUDP("udp4", &net.UDPAddr{IP: s.LocalAddr().(*net.UDPAddr).IP})
 		if err != nil {
 			break // the system has no more sockets, and fewer still have a chance
 		}
 		waits.Go(func() {
-			if awaitPeer(ctx, conn, packet, peer, ttl) != nil {
+			if awaitPeer(ctx, conn, packet, peer, ttls) != nil {
 				conn.Close()
 				return
 			}
@@ -75,11 +75,15 @@ func (m *Mux) OpenPorts(ctx context.Context, packet []byte, peer netip.AddrPort,
 var errNotHit = errors.New("udpmux: no packet of the peer has reached an opened port")
 
 // awaitPeer keeps a path from conn to a peer open, until a packet of the peer arrives. It closes conn if ctx is done before that.
-func awaitPeer(ctx context.Context, conn *net.UDPConn, packet []byte, peer netip.AddrPort, ttl int) error {
+func awaitPeer(ctx context.Context, conn *net.UDPConn, packet []byte, peer netip.AddrPort, ttls []int) error {
 	keepOpen := context.AfterFunc(ctx, func() { conn.Close() })
 	defer keepOpen()
 	received := make([]byte, maxPacket)
 	for {
+		ttl := 0 // the normal one
+		if len(ttls) > 0 {
+			ttl, ttls = ttls[0], ttls[1:]
+		}
 		if err := writeWithTTL(conn, ipv4.NewPacketConn(conn), packet, peer, ttl); err != nil {
 			return err
 		}

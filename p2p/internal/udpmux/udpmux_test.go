@@ -54,7 +54,7 @@ func TestPortThatAPeerHitsCarriesThePacketsOfTheQUICSocket(t *testing.T) {
 	_, peer := listen(t)
 	peerAddr := addrPort(peer.LocalAddr())
 	opened := make(chan error)
-	go func() { opened <- m.OpenPorts(t.Context(), []byte("open"), peerAddr, []int{0, 3, 0}) }()
+	go func() { opened <- m.OpenPorts(t.Context(), []byte("open"), peerAddr, 3, []int{3}) }()
 	buffer := make([]byte, 16)
 	var hit net.Addr
 	for range 3 {
@@ -84,6 +84,21 @@ func TestPortThatAPeerHitsCarriesThePacketsOfTheQUICSocket(t *testing.T) {
 	}
 }
 
+func TestAllOpenedPortsBeginWithTheLowTTL(t *testing.T) {
+	m, _ := listen(t)
+	_, peer := listen(t)
+	if err := peer.ip.SetControlMessage(ipv4.FlagTTL, true); err != nil {
+		t.Skip(err)
+	}
+	const ports = 4
+	go m.OpenPorts(t.Context(), []byte("open"), addrPort(peer.LocalAddr()), ports, []int{3, 6})
+	for range ports {
+		if _, control, _, err := peer.ip.ReadFrom(make([]byte, 16)); err != nil || control.TTL != 3 {
+			t.Errorf("received %v, %v", control, err)
+		}
+	}
+}
+
 func TestOpenedPortsThatNobodyHitsAreGivenUp(t *testing.T) {
 	m, s := listen(t)
 	_, peer := listen(t)
@@ -92,7 +107,7 @@ func TestOpenedPortsThatNobodyHitsAreGivenUp(t *testing.T) {
 		peer.ReadFrom(make([]byte, 16))
 		cancel()
 	}()
-	if err := m.OpenPorts(ctx, []byte("open"), addrPort(peer.LocalAddr()), []int{0, 0}); err == nil || len(s.loadDetours()) > 0 {
+	if err := m.OpenPorts(ctx, []byte("open"), addrPort(peer.LocalAddr()), 2, nil); err == nil || len(s.loadDetours()) > 0 {
 		t.Errorf("error %v, detours %v", err, s.loadDetours())
 	}
 }
