@@ -192,7 +192,9 @@ func TestObservedNATMappingFollowsMajorityOfRecentReports(t *testing.T) {
 	}{
 		{[]uint16{1, 1, 1, 9}, 1},
 		{[]uint16{1, 1, 1, 1, 1, 1, 2, 2, 2}, 2},
+		{[]uint16{1, 1, 9, 2, 2}, 2},
 		{[]uint16{1, 2, 3}, 0},
+		{[]uint16{1, 2, 3, 2, 4}, 0},
 		{[]uint16{1, 1, 1, 2, 3, 4, 5}, 0},
 	} {
 		var o observer

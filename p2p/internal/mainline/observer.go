@@ -9,7 +9,8 @@ import (
 const (
 	// maxObservations is small enough that the replies of one lookup outvote all earlier ones.
 	maxObservations = minHolders + 1
-	// randomPortsProof is how many nodes must all report different addresses to show that ports are random.
+	// randomPortsProof is how many nodes must each report an address that no other node reports, to show that ports are random.
+	// The remaining nodes may agree by chance.
 	randomPortsProof = 3
 )
 
@@ -17,7 +18,7 @@ const (
 type Mapping struct {
 	// Public is the address that most nodes report, or the zero value if none has.
 	Public netip.AddrPort
-	// RandomPorts means that each node reports another port. The port of Public is then 0.
+	// RandomPorts means that most nodes report a port of their own. The port of Public is then 0.
 	RandomPorts bool
 }
 
@@ -58,7 +59,13 @@ func (o *observer) mapping() Mapping {
 			winner = seen.addr
 		}
 	}
-	if votes[winner] == 1 && len(votes) >= randomPortsProof {
+	unique := 0
+	for _, count := range votes {
+		if count == 1 {
+			unique++
+		}
+	}
+	if unique >= randomPortsProof {
 		return Mapping{Public: netip.AddrPortFrom(newest.Addr(), 0), RandomPorts: true}
 	}
 	return Mapping{Public: winner}
