@@ -49,9 +49,9 @@ type lookup struct {
 	tasks      sync.WaitGroup
 }
 
-// findHolders returns the nodes that should store the item with the ID target, the best first. It returns nil if no
-// node answers. previous has nodes that are expected among the result, which shorten the search.
-func (c *Client) findHolders(ctx context.Context, target nodeID, previous []contact) []holder {
+// findHolders returns the nodes that should store the item with the ID target, the best first, and the replies of all nodes that
+// have answered. Both are nil if no node answers. previous lists nodes that are expected among the result, which shortens the search.
+func (c *Client) findHolders(ctx context.Context, target nodeID, previous []contact) ([]holder, []reply) {
 	l := &lookup{client: c, target: target, listings: map[nodeID]int{}, updates: make(chan candidate, 2*maxQueries)}
 	ctx, cancel := context.WithCancel(ctx)
 	defer l.tasks.Wait()
@@ -63,9 +63,18 @@ func (c *Client) findHolders(ctx context.Context, target nodeID, previous []cont
 		l.search(ctx, c.bootstrap(ctx))
 	}
 	if ctx.Err() != nil {
-		return nil
+		return nil, nil
 	}
-	return l.finish()
+	return l.finish(), l.replies()
+}
+
+func (l *lookup) replies() (replies []reply) {
+	for _, c := range l.candidates {
+		if c.progress == answered {
+			replies = append(replies, c.reply)
+		}
+	}
+	return replies
 }
 
 // search adds contacts to the candidates, and asks until no reply is worth waiting for. Once enough of the neighbourhood has

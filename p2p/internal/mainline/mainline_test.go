@@ -1,6 +1,7 @@
 package mainline
 
 import (
+	"crypto/ed25519"
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
@@ -181,6 +182,28 @@ func TestPacketRateToOneDHTNodeStaysBelowHalfOfBanThreshold(t *testing.T) {
 		}
 		if len(c.sent) > 25 {
 			t.Errorf("sent %d packets in 10 s", len(c.sent))
+		}
+	})
+}
+
+func TestItemIsReadFromANodeThatIsNoLongerAmongTheClosest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		dht := dhttest.New(20_000)
+		slot := newTestClient(dht, dhttest.Seed).Slot([32]byte{1})
+		item := Item{Seq: 1, Value: []byte("found")}
+		reader := newTestClient(dht, dhttest.Seed)
+		var distant netip.AddrPort // the first node after the seed that answers
+		reader.tamper = func(_, body bencode.Dict, from *netip.AddrPort) {
+			if !distant.IsValid() && from.String() != dhttest.Seed {
+				distant = *from
+			}
+			if *from == distant {
+				body["k"], body["seq"], body["v"] = string(slot.public), item.Seq, string(item.Value)
+				body["sig"] = string(ed25519.Sign(slot.key, item.signedBytes()))
+			}
+		}
+		if got, err := reader.Slot([32]byte{1}).Read(t.Context()); string(got.Value) != "found" {
+			t.Errorf("read %q, %v", got.Value, err)
 		}
 	})
 }

@@ -67,7 +67,7 @@ func (s *Slot) Expect(addrs []netip.AddrPort) {
 // Stored returns how many of the closest nodes have accepted the latest Write.
 func (s *Slot) Stored() int { return s.stored }
 
-// Read asks all holders, and returns the newest item. It returns the zero value if the slot is empty, or has only
+// Read makes a lookup, and returns the newest item that any node has sent. It returns the zero value if the slot is empty, or has only
 // versions older than one that was seen before.
 func (s *Slot) Read(ctx context.Context) (newest Item, err error) {
 	previous := s.hints
@@ -75,12 +75,14 @@ func (s *Slot) Read(ctx context.Context) (newest Item, err error) {
 	for _, holder := range s.holders {
 		previous = append(previous, holder.contact)
 	}
-	s.holders = s.client.findHolders(ctx, s.target, previous)
+	holders, replies := s.client.findHolders(ctx, s.target, previous)
+	s.holders = holders
 	if len(s.holders) == 0 {
 		return Item{}, ErrNoAnswer
 	}
-	for _, holder := range s.holders {
-		if item := holder.reply.verifiedItem(s.public); item.Seq >= s.seen {
+	// Every reply counts, because nodes that have joined or restarted since the write may have displaced its holders.
+	for _, r := range replies {
+		if item := r.verifiedItem(s.public); item.Seq >= s.seen {
 			newest = item
 			s.seen = item.Seq
 		}

@@ -73,6 +73,7 @@ const (
 	maxVisitDelay = 15 * time.Minute
 
 	minRewriteDelay = 5 * time.Second // see channel.write
+	repeatedLookups = 2               // see channel.read
 
 	minCheckDelay = 2 * time.Second
 	maxCheckDelay = 20 * time.Second
@@ -168,7 +169,7 @@ func (f *Finder) visit(ctx context.Context, c *channel, key channelKey) error {
 		c.keys = keys
 		c.slot = f.cfg.DHT.Slot(keys.slot)
 	}
-	item, err := c.slot.Read(ctx)
+	item, err := c.read(ctx)
 	if err != nil {
 		return err
 	}
@@ -192,6 +193,22 @@ func (f *Finder) visit(ctx context.Context, c *channel, key channelKey) error {
 		return f.readOtherPeriod(ctx, c, key)
 	}
 	return nil
+}
+
+// read returns the content of the channel. A member that has been waiting looks into the channel only every visitInterval, so a
+// member that comes online must not overlook its announcement. The first visit therefore repeats a lookup that finds nothing.
+func (c *channel) read(ctx context.Context) (mainline.Item, error) {
+	item, err := c.slot.Read(ctx)
+	if !c.isMutual() || c.visits > 0 {
+		return item, err
+	}
+	for range repeatedLookups {
+		if err != nil || item.Value != nil {
+			break
+		}
+		item, err = c.slot.Read(ctx)
+	}
+	return item, err
 }
 
 // announce writes this node's announcement, followed by as many of theirs as fit.

@@ -80,8 +80,17 @@ func TestWaitingForTwentyMembersStaysWithinTheBudgetAndFindsThem(t *testing.T) {
 			if !a.budget.hasLeft(reserveForOthers) {
 				w.Error("the budget is running out")
 			}
+			var late []byte
 			for n := range byte(20) {
-				w.start(2+n, plain, member(1)).mustMeet(1, 3*time.Minute)
+				if !w.start(2+n, plain, member(1)).meets(1, 3*time.Minute) {
+					late = append(late, 2+n)
+				}
+			}
+			if len(late) > 1 { // about one announcement in 400 loses all its reachable holders within an hour
+				w.Errorf("the members %v were not found within three minutes", late)
+			}
+			for _, n := range late {
+				a.mustMeet(n, itemLifetime)
 			}
 		})
 	}

@@ -95,6 +95,18 @@ func TestMembersMeetAgainAfterMovingRestartingAndADayApart(t *testing.T) {
 	})
 }
 
+func TestReturningMemberLooksAgainIfItsFirstLookupFindsNothing(t *testing.T) {
+	play(t, func(w *world) {
+		w.start(1, plain, member(2))
+		time.Sleep(30 * time.Minute)
+		returning := w.start(2, plain, member(1))
+		w.mu.Lock()
+		returning.asked = map[netip.AddrPort]bool{}
+		w.mu.Unlock()
+		returning.mustMeet(1, soon)
+	})
+}
+
 func TestNewcomerConnectsToMemberThatHasNotLearnedOfItsAdmission(t *testing.T) {
 	channels := map[byte][]Channel{1: {group, member(3)}, 2: {group, member(1), member(3)}}
 	for first, second := range map[byte]byte{1: 2, 2: 1} {

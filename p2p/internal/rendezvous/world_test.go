@@ -77,6 +77,8 @@ type computer struct {
 	sent   int                         // packets, except those to the DHT
 	peers  map[ordering.DeviceKey]bool
 	heard  map[netip.Addr]bool // the sources of all packets that reached the router
+	// If asked is not nil, the first reply of each DHT node has no item.
+	asked map[netip.AddrPort]bool
 }
 
 // opening is the state of a call of OpenPorts.
@@ -190,6 +192,10 @@ func (c *computer) Send(packet []byte, to netip.AddrPort) error {
 	}
 	from := c.leave(to)
 	if reply := c.w.dht.Answer(packet, from, to); reply != nil {
+		if c.asked != nil && !c.asked[to] {
+			c.asked[to] = true
+			delete(reply["r"].(bencode.Dict), "v")
+		}
 		rtt := c.w.rtt
 		if c.w.isPublic {
 			rtt = dhttest.RoundTrip(to)
