@@ -33,7 +33,7 @@ func (s InternetState) IsOff() bool { return s == InternetUnasked || s == Intern
 type Announcements struct {
 	Needed int `json:"needed"`
 	Stored int `json:"stored"` // those that enough of the closest DHT nodes have accepted
-	// Fewest is the lowest number of such nodes among the stored announcements.
+	// Fewest is how many of the closest DHT nodes hold the stored announcement that has the fewest holders.
 	Fewest int `json:"fewest_nodes"`
 }
 

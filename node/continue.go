@@ -173,7 +173,7 @@ func (n *Node) planOffer(ctx context.Context, r *replica.Room, o chat.ContinueOp
 	return offer, legacy, nil
 }
 
-// devicesToLeaveBehind returns the members of r that some names select, sorted.
+// devicesToLeaveBehind resolves the given member names to the devices of r, and returns these sorted.
 func (n *Node) devicesToLeaveBehind(ctx context.Context, r *replica.Room, names []string) (all []ordering.DeviceKey, _ error) {
 	for _, name := range names {
 		_, devices, _, err := n.findMember(ctx, r, name)

@@ -30,7 +30,8 @@ func Keeping(k *chat.Keeping) (lines []string) {
 	return lines
 }
 
-// ownReach says whether other homes can reach this computer, and what helps if not.
+// ownReach returns the sentences that tell the user whether computers in other homes can connect to this one. If they cannot, the
+// last sentence gives advice.
 func ownReach(r chat.LinkReach) string {
 	const bySearch, unreached = "Other homes can reach it, if they also use --internet.", "Other homes cannot reach it. "
 	switch {

@@ -39,7 +39,8 @@ func LinkReachText(lang locale.Language, r chat.LinkReach) string {
 	return lang.Tr(phrase.WorksHere)
 }
 
-// OwnReachText says whether other homes can reach this computer, and what helps if not.
+// OwnReachText returns the sentences that tell the user whether computers in other homes can connect to this one. If they cannot,
+// the last sentence gives advice.
 func OwnReachText(lang locale.Language, r chat.LinkReach) string {
 	switch {
 	case r.Scope == chat.ScopeAnywhere:

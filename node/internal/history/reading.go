@@ -62,7 +62,7 @@ func (h *History) Confirmations(ctx context.Context, ref, username, id string) (
 	return list[max(0, len(list)-confirmedMost):], nil
 }
 
-// earlierConfirmations is like Confirmations in the room holder, whose messages successor shows.
+// earlierConfirmations is like Confirmations, for a message that is stored in the continued room holder and shown in successor.
 func (h *History) earlierConfirmations(
 	ctx context.Context,
 	successor *replica.Room,

@@ -51,7 +51,8 @@ func (p *Personal) IsKeeperMailbox(d ordering.DeviceKey) bool {
 	return isOffered
 }
 
-// followKeepers gives a direct conversation without a mailbox one of a keeper, and removes those that are no longer offered.
+// followKeepers adds a keeper's mailbox to a direct conversation that has no mailbox. It removes the mailboxes that their keepers
+// no longer offer.
 func (o *round) followKeepers(ctx context.Context, r *replica.Room) {
 	v := r.View()
 	if v.Pair.Kind != chat.Direct || !v.Pair.Agreed || len(v.Mailboxes) == 0 && len(o.keepers) == 0 {
@@ -83,7 +84,7 @@ func mailedByKey(r *replica.Room, mailbox ordering.DeviceKey) string {
 	return host.SettingMailedBy + r.ID.String() + "/" + p2p.PeerIDOf(mailbox)
 }
 
-// forKeeper returns a client whose decisions are marked as nobody's choice.
+// forKeeper returns a client that marks its decisions as automatic, so that the room does not attribute them to the user.
 func (o *round) forKeeper() *Client {
 	by := *o.client
 	by.purpose = clientid.MailboxKeeper

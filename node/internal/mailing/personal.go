@@ -234,7 +234,7 @@ func (p *Personal) List() (shown []chat.Mailbox) {
 	return shown
 }
 
-// Peers returns the person's mailboxes and those of the keepers, to stay connected with.
+// Peers returns the mailboxes to which this node stays connected: the user's own, and those that keepers of the user's groups offer.
 func (p *Personal) Peers() (peers []invite.Peer) {
 	for _, c := range p.kept.Load().Choices {
 		peers = append(peers, c.at.Node)

@@ -62,7 +62,7 @@ func (g *Registry) MissedByOffer(successor *roomview.View) (devices []ordering.D
 	return devices
 }
 
-// Newest returns the room that stands for r: the last of the successors to which the user has followed, or r itself.
+// Newest returns the last room in the chain of successors to which the user has followed from r, or r if there is none.
 func (g *Registry) Newest(r *replica.Room) *replica.Room {
 	for range earlier.MaxRooms {
 		followed := r.View().Followed
@@ -94,7 +94,7 @@ func (g *Registry) ExcludedLater(v *roomview.View) map[ordering.DeviceKey]int64 
 	return excluded
 }
 
-// DemotedLater returns the administrators of the room of v that are ordinary members of the room that stands for it.
+// DemotedLater returns the administrators of the room of v that are ordinary members of its newest successor.
 func (g *Registry) DemotedLater(v *roomview.View) (devices []ordering.DeviceKey) {
 	if !v.IsContinued() {
 		return nil
@@ -104,8 +104,12 @@ func (g *Registry) DemotedLater(v *roomview.View) (devices []ordering.DeviceKey)
 		return nil
 	}
 	newest := g.Newest(successor).View()
+	if !newest.Inside() {
+		return nil
+	}
 	for _, m := range v.Members {
-		if m.Admin > 0 && newest.Inside() && newest.Member[m.Device] && !newest.IsAdmin(m.Device) {
+		isOrdinaryMember := newest.Member[m.Device] && !newest.IsAdmin(m.Device)
+		if m.Admin > 0 && isOrdinaryMember {
 			devices = append(devices, m.Device)
 		}
 	}
@@ -120,7 +124,8 @@ func (g *Registry) LeftEarlier(successor *roomview.View) (devices []ordering.Dev
 	}
 	for _, m := range predecessor.View().Members {
 		hasLeft := m.Former && !m.Removed
-		if hasLeft && successor.Member[m.Device] && successor.Chains[m.Device] == 0 && m.Device != g.Host.Device {
+		hasNeverWritten := successor.Member[m.Device] && successor.Chains[m.Device] == 0
+		if hasLeft && hasNeverWritten && m.Device != g.Host.Device {
 			devices = append(devices, m.Device)
 		}
 	}

@@ -154,7 +154,7 @@ func (w *pendingChanges) name(ctx context.Context) (string, error) {
 	return w.latestName(ctx, renames)
 }
 
-// nameWithout is like name for a group, but ignores some renames.
+// nameWithout returns the name that a group would have without the renames that the given function selects.
 func (w *pendingChanges) nameWithout(ctx context.Context, ignores func(*storage.Row) bool) (string, error) {
 	renames, err := w.validRenames(ctx)
 	if err != nil {
@@ -173,7 +173,8 @@ func (w *pendingChanges) validRenames(ctx context.Context) ([]storage.Row, error
 	return slices.DeleteFunc(renames, func(row storage.Row) bool { return slices.Contains(overruled, row.ID) }), err
 }
 
-// latestName returns the name that the latest of some renames gives, or else the first name.
+// latestName returns the name from the rename that is last in the room's order. Without renames, it returns the name with which
+// the room was created.
 func (w *pendingChanges) latestName(ctx context.Context, renames []storage.Row) (string, error) {
 	if len(renames) == 0 {
 		return w.first, nil

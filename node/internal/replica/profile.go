@@ -66,7 +66,7 @@ func (ls *lines) loadProfile(ctx context.Context) (err error) {
 // profile returns the room's profile. The result depends on who is an administrator, so call it whenever members change.
 func (ls *lines) profile() roomview.Profile { return ls.profileOf(&ls.description, &ls.picture) }
 
-// profileWithout is like profile, but ignores some lines.
+// profileWithout returns the profile that the room would have without the lines that the given function selects.
 func (ls *lines) profileWithout(ignores func(*storage.Row) bool) roomview.Profile {
 	description, portrait := ls.description, ls.picture
 	description.ignores, portrait.ignores = ignores, ignores

@@ -11,12 +11,12 @@ import (
 // mailbox, and a device that has stopped announces "" (docs/protocol/mailboxes.md#m17).
 const KeepsWithoutMailbox = "on"
 
-// IsKeeper reports whether the member d keeps the group going.
+// IsKeeper reports whether d is a current member that has announced itself as a keeper (see [chat.KeepOptions]).
 func (v *View) IsKeeper(d ordering.DeviceKey) bool {
 	return v.Keepers[d] != "" && v.Member[d] && !v.Bars(d)
 }
 
-// IsKeptHere reports whether this device keeps the group going.
+// IsKeptHere reports whether this device is a keeper of the group.
 func (v *View) IsKeptHere() bool { return v.IsKeeper(v.Origin.Device) && v.Inside() }
 
 // MayHoldDirect reports whether the members use the mailbox of the keeper d. That mailbox learns who writes to whom, so

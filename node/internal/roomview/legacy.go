@@ -53,5 +53,5 @@ func (l *Legacy) HasRemoved(d ordering.DeviceKey) bool {
 	return m.Removed && !m.Unlinked
 }
 
-// UnseenActs has the dates of the first and the last of some decisions, in Unix milliseconds.
+// UnseenActs is the period in which a removed creator made decisions that its removal did not know, in Unix milliseconds.
 type UnseenActs struct{ FirstMS, LastMS int64 }

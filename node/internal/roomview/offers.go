@@ -209,7 +209,9 @@ func (v *View) wasRemovedBeforeLoss(d ordering.DeviceKey, o *Offer) bool {
 func (v *View) leftOutBy(o *Offer) (names []string) {
 	for _, m := range v.Members {
 		isRemovedSince := v.RemovedAtMS[m.Device] > o.LostMS && o.LostMS < o.WallMS
-		if (!m.Former || isRemovedSince) && !slices.Contains(o.Kept, m.Device) && v.includedSibling(m.Device, o) == nil {
+		wasMemberAtLoss := !m.Former || isRemovedSince
+		comesAlong := slices.Contains(o.Kept, m.Device) || v.includedSibling(m.Device, o) != nil
+		if wasMemberAtLoss && !comesAlong {
 			names = append(names, v.ComputerOf(m.Device))
 		}
 	}

@@ -233,7 +233,7 @@ func (f *Finder) setState(state State) {
 type Announcements struct {
 	Needed int // active channels in which this node announces itself
 	Stored int // those whose announcement enough of the closest DHT nodes have accepted
-	Fewest int // the lowest number of such nodes among the stored announcements
+	Fewest int // how many of the closest DHT nodes hold the stored announcement that has the fewest holders
 }
 
 // Announcements returns the state of the announcements that are needed now.

@@ -71,7 +71,8 @@ func (p *punch) startSweep(ctx context.Context) time.Duration {
 	return sweepDelay + sweepDuration
 }
 
-// openPorts waits for a hit of the device's sweep, and then has the punch dial through that path.
+// openPorts opens many ports of this node's router towards the device, and waits until a probe of the device's sweep reaches one.
+// It then signals p.probed, so that the punch dials through that port.
 func (p *punch) openPorts(ctx context.Context, packet probe, peer record) {
 	f := p.f
 	select {

@@ -88,7 +88,7 @@ func TestAllOpenedPortsBeginWithTheLowTTL(t *testing.T) {
 	m, _ := listen(t)
 	_, peer := listen(t)
 	if err := peer.ip.SetControlMessage(ipv4.FlagTTL, true); err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	const ports = 4
 	go m.OpenPorts(t.Context(), []byte("open"), addrPort(peer.LocalAddr()), ports, []int{3, 6})
