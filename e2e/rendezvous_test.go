@@ -3,6 +3,8 @@
 package e2e
 
 import (
+	"bytes"
+	"os/exec"
 	"strings"
 	"testing"
 	"time"
@@ -262,5 +264,27 @@ func TestTheNodeOfAReleaseJoinsAHomeThatUsesTheDHT(t *testing.T) {
 		old.joined()
 		ana.talksWith(old, "hello")
 		old.refusedNothing()
+	})
+}
+
+func TestTheNodeOfAReleaseAndANewOneFindEachOtherInTheDHT(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, release string) {
+		if help, _ := exec.Command(release, "--help").CombinedOutput(); !bytes.Contains(help, []byte("--internet-seed")) {
+			t.Skip("this release does not use the DHT")
+		}
+		for name, programs := range map[string][2]string{"the release invites": {release, ""}, "the release joins": {"", release}} {
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				w := newInternet(t).withDHT(smallDHT)
+				ana, ben := w.home("ana", plainHome), w.home("ben", plainHome)
+				ana.release, ben.release = programs[0], programs[1]
+				ben.upWithDHT("--join", ana.upWithDHT("--bootstrap").Invite)
+				ben.joined()
+				stopOvernight(ana, ben)
+				ana.upWithDHT()
+				ben.upWithDHT()
+				ana.talksWith(ben, "good morning")
+			})
+		}
 	})
 }
