@@ -293,8 +293,8 @@ func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err // fail while the HTTP status can still be set
 	}
-	if len(room.Continues) > 0 && req.GetRoom() != room.ID && req.GetResume().GetIndex() > room.FinalIndex {
-		return errContinued(&room, room.ID) // the index is from the room that the name meant before
+	if err := resumeInSuccessor(r, req, &room); err != nil {
+		return err
 	}
 	release, err := s.open()
 	if err != nil {
@@ -316,7 +316,7 @@ func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 // plainRequest parses the parameters of a stream. The Last-Event-ID header, which a browser sends when it
 // reconnects, overrides "from".
 func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err error) {
-	q, err := query(r, "from", "tentative")
+	q, err := query(r, "from", "from_room", "tentative")
 	if err != nil {
 		return nil, false, err
 	}

@@ -77,10 +77,10 @@ func TestBotsFromManualPageAnswerEachQuestionOnceAcrossRestarts(t *testing.T) {
 			first.Wait()
 			ask(3)
 			// As if the bot had died after its answers and before it wrote down the index.
-			if err := os.WriteFile(seen, []byte("0"), 0o600); err != nil {
+			if err := os.WriteFile(seen, []byte("?from=1"), 0o600); err != nil {
 				t.Fatal(err)
 			}
-			bot()
+			second := bot()
 			ask(4)
 			answered(4)
 			questions, all := answers()
@@ -89,6 +89,13 @@ func TestBotsFromManualPageAnswerEachQuestionOnceAcrossRestarts(t *testing.T) {
 					t.Errorf("%s has %d answers", id, all[id])
 				}
 			}
+
+			second.Process.Kill()
+			second.Wait()
+			m.command("rooms", "continue", "lobby", "--yes")
+			m.say("Ana", "!roll in the successor", 20) // more than the earlier room has
+			bot()
+			answered(20)
 		})
 	}
 }
