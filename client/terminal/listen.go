@@ -61,6 +61,8 @@ func (l *listener) enter(room chat.Room, replay bool, from uint64) {
 	ctx, cancel := context.WithCancel(l.ctx)
 	if room.Waiting.Reason == chat.WaitConsent {
 		l.spawn(func() { l.awaitSuccessor(ctx, room) })
+	} else if room.Kind == chat.Group && room.Successor == "" {
+		l.spawn(func() { l.awaitFollowing(ctx, room) })
 	}
 	left := make(chan struct{})
 	l.leave = func() {

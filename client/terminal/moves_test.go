@@ -82,6 +82,27 @@ func TestChatSwitchesToRoomThatReplacesItsMergedRoom(t *testing.T) {
 	p.until("Bob: crossed")
 }
 
+// following is a node whose user has followed the lobby to the next room.
+type following struct{ *apitest.Node }
+
+func (n following) Room(ctx context.Context, ref string) (chat.Room, error) {
+	room, err := n.Node.Room(ctx, ref)
+	if next, missing := n.Node.Room(ctx, "successor"); missing == nil && room.Name == "lobby" {
+		room.Successor = next.ID
+	}
+	return room, err
+}
+
+func TestChatSwitchesToTheSuccessorOnceTheUserHasFollowed(t *testing.T) {
+	n := apitest.New()
+	p := sit(t, apitest.Serve(t, following{n}), 60, 30)
+	n.Put("lobby", bob("n2/1", "before"))
+	p.until("Bob: before")
+	n.AddRoom("successor", chat.Joined)
+	n.Put("successor", bob("n2/2", "after"))
+	p.until("Bob: after")
+}
+
 // mergingPolls is a merging node that has polls only in the successor.
 type mergingPolls struct{ polling }
 

@@ -6,8 +6,37 @@ import (
 	"tertulia/chat"
 )
 
-// If two people request a direct conversation with each other at the same time, two rooms result. The node
-// discards one and reposts its messages in the other, the successor.
+// A room is replaced by a successor in two cases. The user may follow a group that is continued. And if two people request a direct
+// conversation with each other at the same time, the node discards one of the two rooms, and reposts its messages in the other.
+
+// awaitFollowing sets l.successor once the user has followed a group to its successor, and the node has joined that room.
+func (l *listener) awaitFollowing(ctx context.Context, group chat.Room) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	successor := ""
+	for c := range l.node.Changes(ctx) {
+		if c.All {
+			room, _ := l.node.Room(ctx, group.ID) // on error, the next change retries
+			successor = room.Successor
+		}
+		if successor == "" {
+			continue
+		}
+		if next, err := l.node.Room(ctx, successor); err == nil && next.State == chat.Joined {
+			l.replace(ctx, group, &next)
+			return
+		}
+	}
+}
+
+// replace sets l.successor, unless the listener has left room meanwhile.
+func (l *listener) replace(ctx context.Context, room chat.Room, successor *chat.Room) {
+	l.post(ctx, func() {
+		if l.room.ID == room.ID {
+			l.successor = successor
+		}
+	})
+}
 
 // awaitSuccessor sets l.successor if the direct room is replaced by another before the other person accepts
 // it.
@@ -31,11 +60,7 @@ func (l *listener) awaitSuccessor(ctx context.Context, room chat.Room) {
 			}
 		}
 		if gone && next != nil {
-			l.post(ctx, func() {
-				if l.room.ID == room.ID {
-					l.successor = next
-				}
-			})
+			l.replace(ctx, room, next)
 			return
 		}
 	}
@@ -46,8 +71,9 @@ func (s *session) enterSuccessor() {
 	if s.listener.successor == nil || len(s.sending) > 0 {
 		return
 	}
+	areReposted := s.listener.successor.Kind == chat.Direct
 	for _, l := range s.own.inOrder() {
-		if l.room.ID == s.listener.room.ID {
+		if areReposted && l.room.ID == s.listener.room.ID {
 			delete(s.own.lines, ownKey{l.room.ID, l.clientID})
 			l.room = *s.listener.successor
 			s.own.lines[ownKey{l.room.ID, l.clientID}] = l
