@@ -23,7 +23,7 @@ const (
 	sweepRefill   = 2 * time.Second       // after which the allowance grows by one probe
 	sweepBurst    = 10_000                // the largest allowance
 
-	sweepDuration = 20 * time.Second // so a round has at most 2,000 probes
+	sweepDuration = 24 * time.Second // so a round has at most 2,400 probes
 	sweepRounds   = 3                // after which a pair gets only normal probes, until one of the two moves or restarts
 	// sweepDelay lets a normal probe succeed first, and lets the answer reach the device that must open its ports.
 	sweepDelay = 1500 * time.Millisecond
@@ -33,7 +33,7 @@ const (
 
 // portTTLs has the TTLs of the first packets from each opened port, 4 s apart. Only the normal TTL, which follows, passes any number
 // of routers of a mobile network. It comes last, because a packet that reaches a careless router (punch.go) spoils the rest of the sweep.
-var portTTLs = []int{3, 3, 6}
+var portTTLs = []int{3, 3, 3, 6}
 
 // sweepLimits is shared by the punches of a Finder.
 type sweepLimits struct {
