@@ -41,7 +41,7 @@ func resumeInSuccessor(r *http.Request, req *pb.MessagesRequest, room *chat.Room
 	case slices.Contains(room.Continues, fromRoom):
 		req.Resume = &pb.Cursor{}
 	case fromRoom != "":
-		return chat.Errorf(chat.CodeConflict, "The parameter from_room names another room than %s.", room.Name).
+		return chat.Errorf(chat.CodeConflict, "The parameter from_room does not belong to %s.", room.Name).
 			WithHint("Leave out from and from_room to start with new messages.")
 	case len(room.Continues) > 0 && req.GetRoom() != room.ID && req.GetResume().GetIndex() > room.FinalIndex:
 		return errContinued(room, room.ID) // the index is from the room that the name meant before

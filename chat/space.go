@@ -25,6 +25,7 @@ type RoomSpace struct {
 	Left     bool  // this node has left the room, so it can be deleted
 	Messages int64 // an estimate
 	Files    int64
+	Earlier  bool // the room is the earlier part of a conversation that continues in a successor
 }
 
 // KeptFile is a locally stored attachment.

@@ -15,7 +15,7 @@ func Space(s chat.Space) *pb.SpaceResponse {
 		Carried:     s.Carried,
 		CarryQuota:  s.CarryQuota,
 		Rooms: each(s.Rooms, func(r chat.RoomSpace) *pb.RoomSpace {
-			return &pb.RoomSpace{Id: r.ID, Name: r.Name, Left: r.Left, Messages: r.Messages, Files: r.Files}
+			return &pb.RoomSpace{Id: r.ID, Name: r.Name, Left: r.Left, Earlier: r.Earlier, Messages: r.Messages, Files: r.Files}
 		}),
 		Largest: each(s.Largest, func(f chat.KeptFile) *pb.KeptFile {
 			return &pb.KeptFile{Room: f.Room, RoomId: f.RoomID, Id: f.Message, Name: f.Name, Size: f.Size}
@@ -37,6 +37,7 @@ func ChatSpace(s *pb.SpaceResponse) chat.Space {
 				ID:       r.GetId(),
 				Name:     r.GetName(),
 				Left:     r.GetLeft(),
+				Earlier:  r.GetEarlier(),
 				Messages: r.GetMessages(),
 				Files:    r.GetFiles(),
 			}

@@ -1473,8 +1473,10 @@ type RoomSpace struct {
 	// The node has left the room, so it can be deleted.
 	Left bool `protobuf:"varint,3,opt,name=left,proto3" json:"left,omitempty"`
 	// Estimated size of the messages, in bytes.
-	Messages      int64 `protobuf:"varint,4,opt,name=messages,proto3" json:"messages,omitempty"`
-	Files         int64 `protobuf:"varint,5,opt,name=files,proto3" json:"files,omitempty"`
+	Messages int64 `protobuf:"varint,4,opt,name=messages,proto3" json:"messages,omitempty"`
+	Files    int64 `protobuf:"varint,5,opt,name=files,proto3" json:"files,omitempty"`
+	// The room is the earlier part of a conversation that continues in a successor.
+	Earlier       bool `protobuf:"varint,6,opt,name=earlier,proto3" json:"earlier,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1542,6 +1544,13 @@ func (x *RoomSpace) GetFiles() int64 {
 		return x.Files
 	}
 	return 0
+}
+
+func (x *RoomSpace) GetEarlier() bool {
+	if x != nil {
+		return x.Earlier
+	}
+	return false
 }
 
 // KeptFile is a file on the node's disk.
@@ -17790,13 +17799,14 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vunconverted\x18\x06 \x01(\x03R\vunconverted\x12\x18\n" +
 	"\acarried\x18\a \x01(\x03R\acarried\x12\x1f\n" +
 	"\vcarry_quota\x18\b \x01(\x03R\n" +
-	"carryQuota\"u\n" +
+	"carryQuota\"\x8f\x01\n" +
 	"\tRoomSpace\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
 	"\x04left\x18\x03 \x01(\bR\x04left\x12\x1a\n" +
 	"\bmessages\x18\x04 \x01(\x03R\bmessages\x12\x14\n" +
-	"\x05files\x18\x05 \x01(\x03R\x05files\"o\n" +
+	"\x05files\x18\x05 \x01(\x03R\x05files\x12\x18\n" +
+	"\aearlier\x18\x06 \x01(\bR\aearlier\"o\n" +
 	"\bKeptFile\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12\x0e\n" +

@@ -48,6 +48,7 @@ func spaceLine(s chat.Space) any {
 			"name":          r.Name,
 			"id":            r.ID,
 			"left":          r.Left,
+			"earlier":       r.Earlier,
 			"message_bytes": r.Messages,
 			"file_bytes":    r.Files,
 		})
@@ -87,6 +88,9 @@ func printSpace(env command.Env, s chat.Space, limits string) error {
 		size(s.Used), size(s.Free), limits)
 	for _, r := range s.Rooms {
 		name := terminal.Escape(r.Name)
+		if r.Earlier {
+			name += fmt.Sprintf(" (before it was continued, %.12s)", r.ID)
+		}
 		if r.Left {
 			name += env.Adapt(fmt.Sprintf(", which is no longer in your list; to delete it: tertulia rooms delete %.12s", r.ID))
 		}

@@ -42,3 +42,11 @@ func TestSpaceCommandOnMailboxPrintsMailboxLimits(t *testing.T) {
 		t.Error(out)
 	}
 }
+
+func TestSpaceTellsAContinuedRoomFromItsSuccessor(t *testing.T) {
+	n := apitest.New()
+	n.Answers.Space.Rooms = []chat.RoomSpace{{ID: "0a", Name: "choir", Earlier: true}, {ID: "0b", Name: "choir"}}
+	if _, out, _ := commands.Ask(t, n, "space"); strings.Count(out, "choir (before it was continued, 0a)") != 1 || !strings.Contains(out, "choir\n") {
+		t.Errorf("space prints %q", out)
+	}
+}

@@ -11,6 +11,8 @@ const (
 	ContinueUnlinks = "A computer of your own that you leave behind is also removed from your devices."
 	ContinueSubmit  = "Offer to continue"
 
+	SpaceEarlier = "before it was continued"
+
 	LostSince      = "Lost since"
 	LostSinceHint  = "Date and time, such as {{.Time}}"
 	LostSinceAbout = "Somebody else may have had the computer since that time. Its later messages are marked. Its later edits, votes, removals and changes of settings are undone, and whoever joined later through it or its invites is left out. A message that it has deleted may be gone for good. If you enter no time, everything until now counts as its owner's."

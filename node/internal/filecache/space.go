@@ -65,7 +65,7 @@ func (c *Cache) Space(ctx context.Context, mailbox []chat.KeptRoom) (chat.Space,
 	var largest []keptFile
 	for _, r := range slices.Concat(c.rooms.All(), c.rooms.Archives()) {
 		meta := r.View().Meta
-		room := chat.RoomSpace{ID: r.ID.String(), Name: meta.Name, Left: r.View().IsLeft()}
+		room := chat.RoomSpace{ID: r.ID.String(), Name: meta.Name, Left: r.View().IsLeft(), Earlier: r.View().IsContinued()}
 		room.Messages, err = c.host.Store.Estimate(ctx, r.ID)
 		if err != nil {
 			return s, err

@@ -151,6 +151,9 @@ func (p *spacePage) fill(s chat.Space) {
 		}
 		b := p.clearButton(chat.Clearing{Room: r.ID}, kit.Tr(phrase.SpaceAll, locale.Args{"Room": words.Title}))
 		kit.SetEnabled(b, r.Files > 0)
+		if r.Earlier {
+			words.Note = kit.Tr(phrase.SpaceEarlier)
+		}
 		if r.Left {
 			words.Note = kit.Tr(phrase.SpaceLeft)
 			b = kit.NewDangerButton(kit.Tr(phrase.Delete), func() { p.askDeleteRoom(r) })
