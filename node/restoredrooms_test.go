@@ -362,3 +362,21 @@ func TestBackupFromBeforeALinkIsNotLinkedToADeviceThatWasRemoved(t *testing.T) {
 		}
 	})
 }
+
+func TestRestoredDeviceLearnsFromAGroupThatItHasRemovedAnother(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana", "Bob")[0]
+		stolen := ana.linkNew("stolen")
+		time.Sleep(meetingTime)
+		backup := ana.backup()
+		switchOff(stolen)
+		ana.succeeds(ana.RemoveDevice(t.Context(), stolen.NodeID()))
+		time.Sleep(meetingTime)
+		ana = ana.restoredFrom(backup)
+		time.Sleep(meetingTime)
+		if devices := must(ana.Devices(t.Context()))(t); len(devices) != 1 {
+			t.Errorf("the devices are %+v", devices)
+		}
+	})
+}

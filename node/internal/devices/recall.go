@@ -2,12 +2,14 @@ package devices
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
 	"tertulia/node/devicebook"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 	"tertulia/p2p/wire"
 )
 
@@ -31,4 +33,26 @@ func (ds *Devices) recallLink(ctx context.Context, d ordering.DeviceKey, facts [
 	}
 	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Merge(facts, now) })
 	return err == nil && ds.Has(d)
+}
+
+// recallRemovals unlinks each device that is still in the book, although a room shows that this device or a linked one has removed it.
+// A restored backup has forgotten the removal, and would otherwise give that device the person's notes and all later rooms.
+func (ds *Devices) recallRemovals(ctx context.Context) (errs error) {
+	for _, linked := range ds.Book().Linked() {
+		for _, r := range ds.rooms.All() {
+			_, isUnlinked := r.View().UnlinkedAtMS[linked.Key]
+			if !isUnlinked || linked.Key == ds.host.Device {
+				continue
+			}
+			remover, err := replica.Inspect(ctx, r, func(c *core.Core) ordering.DeviceKey {
+				removal, _ := c.Graph().Removal(linked.Key)
+				return removal.Origin.Device
+			})
+			if err == nil && ds.Book().NameOf(remover) != "" {
+				err = ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Remove(linked.Key, now) })
+			}
+			errs = errors.Join(errs, err)
+		}
+	}
+	return errs
 }

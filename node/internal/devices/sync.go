@@ -66,6 +66,7 @@ func (ds *Devices) Run(ctx context.Context) {
 		err := errors.Join(
 			ds.Edit(ctx, ds.observe),
 			ds.readCarried(ctx),
+			ds.recallRemovals(ctx),
 			ds.recordLeftRooms(ctx),
 			ds.applyPending(ctx),
 			ds.dropObsoleteDrafts(ctx, &draftsChecked),
