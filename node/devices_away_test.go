@@ -993,3 +993,24 @@ func TestMessagesThatAFinderReadsAfterTheRemovalStayUnread(t *testing.T) {
 		laptop.wantUnread(1)
 	})
 }
+
+func TestDeviceThatTheRecipientLinksBeforeAcceptingIsNoOutsider(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		room, _ := bob.writeTo("Ana", "hello")
+		time.Sleep(meetingTime)
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		switchOff(bob)
+		tablet := ana.linkNew("tablet")
+		time.Sleep(meetingTime)
+		switchOff(tablet)
+		switchOn(bob)
+		time.Sleep(meetingTime)
+		if outsiders := bob.state(room).Outsiders; len(outsiders) > 0 {
+			t.Errorf("%q are said to be outsiders", outsiders)
+		}
+	})
+}

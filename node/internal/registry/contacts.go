@@ -267,8 +267,10 @@ func (g *Registry) Outsiders(v *roomview.View) (titles []string) {
 			as := r.View().Authors
 			return as.IsOwnDevice(m.Device, v.Pair.Own) || as.IsOwnDevice(m.Device, v.Pair.Other)
 		}
-		owner, _ := v.OwnerOf(m.Device) // also a device that has not come yet, if a linked one has claimed it
-		isKnown := v.Ours(m.Device) || v.LetInByUs(m.Device) || owner.Person == v.Pair.Other
+		owner, hasOwner := v.OwnerOf(m.Device) // also a device that has not come yet, if a linked one has claimed it
+		// The other person's devices name their owner only once that person has accepted the request.
+		awaitsAcceptance := !hasOwner && v.Room.Waiting.Reason == chat.WaitConsent
+		isKnown := v.Ours(m.Device) || v.LetInByUs(m.Device) || owner.Person == v.Pair.Other || awaitsAcceptance
 		if !isKnown && !slices.ContainsFunc(g.All(), signed) {
 			titles = append(titles, v.Titles[m.Device])
 		}
