@@ -57,7 +57,8 @@ func (o *ownMessages) find(in input, room chat.Room) *ownMessage {
 	return l
 }
 
-func (o *ownMessages) refused(in input, room chat.Room) {
+// forget stops tracking a message that will not appear in the room, unless an earlier attempt to send it has succeeded.
+func (o *ownMessages) forget(in input, room chat.Room) {
 	if l := o.find(in, room); l != nil && l.sentID == "" {
 		delete(o.lines, ownKey{room.ID, in.clientID})
 	}

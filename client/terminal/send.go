@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/client"
 	"tertulia/client/terminal/cards"
 	"tertulia/internal/remote/sendretry"
@@ -237,9 +238,12 @@ func (s *session) finalID(d chat.Draft, id string) (string, error) {
 func (s *session) sent(room chat.Room, o chat.Outcome, finalID string) {
 	in := s.sending[0]
 	s.sending = s.sending[1:]
+	isInEarlierRoom := earlier.Is(in.replyTo) && in.kind == chat.KindDeleted
+	if o.Err != nil || isInEarlierRoom {
+		s.own.forget(in, room)
+	}
 	if o.Err != nil {
 		s.refuse(in, o.Err)
-		s.own.refused(in, room)
 	} else {
 		s.noteWritten(room.ID)
 		s.print.sent(o.Sent)
@@ -249,7 +253,7 @@ func (s *session) sent(room chat.Room, o chat.Outcome, finalID string) {
 	if s.console != nil {
 		s.console.sent(in.clientID, o)
 	}
-	if (o.Err != nil || o.Duplicate) && s.awaited == in.clientID { // the stream will not echo this message
+	if (o.Err != nil || o.Duplicate || isInEarlierRoom) && s.awaited == in.clientID { // the stream will not echo this message
 		s.awaited = ""
 	}
 }

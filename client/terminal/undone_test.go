@@ -154,6 +154,13 @@ func TestUntilFinalAlsoWaitsForFilesAndForwards(t *testing.T) {
 	}
 }
 
+func TestDeletionInAnEarlierRoomIsNotAwaited(t *testing.T) {
+	cfg := terminal.Config{UntilFinal: true, Wait: shortWait}
+	if err := pipe(t, apitest.Serve(t, apitest.New()), cfg, "/delete n2/1@0123456789ab"); err != nil {
+		t.Errorf("it ended with %v", err)
+	}
+}
+
 func TestUntilFinalTimeoutListsUnfinalizedDeletion(t *testing.T) {
 	err := pipe(t, apitest.Serve(t, apitest.New()), terminal.Config{UntilFinal: true, Wait: shortWait}, "/delete n2/1")
 	if err == nil || !strings.Contains(err.Error(), "n2/1 deleted") {
