@@ -158,6 +158,9 @@ const (
 	// WarnMissedMembers means that Members belong to the room that a successor continues, and need an invite to the successor, because
 	// the offer did not know them. It is reported for 30 days after the offer.
 	WarnMissedMembers WarningKind = "missed-members"
+	// WarnLeftOutGuests means that Members came into the room that a successor continues through a lost computer after its loss, so the
+	// offer has left them out. It is reported to the successor's administrators for a week after the offer.
+	WarnLeftOutGuests WarningKind = "left-out-guests"
 	// WarnRemovedCreator means that the removed computer of Members had created the room, and has made changes that its removal
 	// did not know. They stay in effect, unless the room is continued. It is reported for 30 days.
 	WarnRemovedCreator WarningKind = "removed-creator"
@@ -225,5 +228,6 @@ var WarningKinds = []WarningKind{
 	WarnVoidAdmission,
 	WarnMissedSettings,
 	WarnMissedMembers,
+	WarnLeftOutGuests,
 	WarnRemovedCreator,
 }

@@ -165,11 +165,16 @@ func (n *Node) planOffer(ctx context.Context, r *replica.Room, o chat.ContinueOp
 	}
 	for _, m := range legacy.Members {
 		isGoing := m.Former || v.HasDeparted(m.Device) || v.Bars(m.Device)
-		if !isGoing && !slices.Contains(legacy.Guests, m.Device) && !slices.Contains(offer.Without, m.Device) {
+		switch {
+		case isGoing || slices.Contains(legacy.Guests, m.Device) || slices.Contains(offer.Without, m.Device):
+		case m.Admin > 0:
+			offer.Kept = slices.Insert(offer.Kept, offer.Admins, m.Device)
+			offer.Admins++
+		default:
 			offer.Kept = append(offer.Kept, m.Device)
 		}
 	}
-	offer.Settings = legacy.Digest(offer.Kept)
+	offer.Settings = legacy.Digest()
 	return offer, legacy, nil
 }
 

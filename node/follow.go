@@ -200,19 +200,33 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 	}
 }
 
-// withJoinedIncluded returns a copy of the offers in old. An offer that has left this device out includes it once the device has
-// joined the successor by an invite.
+// withJoinedIncluded returns a copy of the offers in old. Once this device has joined a successor by an invite, its offer
+// includes this device and all other members of that successor.
 func (n *Node) withJoinedIncluded(old *roomview.View, offers []chat.Offer) []chat.Offer {
 	offers = slices.Clone(offers)
-	isOwn := func(computer string) bool { return computer == old.ComputerOf(n.host.Device) }
 	for i := range offers {
 		o := &offers[i]
-		if id, _ := devicebook.ID(o.Successor); !o.Included && isInside(n.rooms.Room(id)) {
-			o.Included = true
-			o.LeftOut = slices.DeleteFunc(slices.Clone(o.LeftOut), isOwn)
+		id, _ := devicebook.ID(o.Successor)
+		successor := n.rooms.Room(id)
+		if !isInside(successor) {
+			continue
+		}
+		o.Included = true
+		o.LeftOut, o.Unlinks = slices.Clone(o.LeftOut), slices.Clone(o.Unlinks)
+		for d := range successor.View().Member {
+			o.LeftOut = withoutFirst(o.LeftOut, old.ComputerOf(d))
+			o.Unlinks = withoutFirst(o.Unlinks, old.Names[d])
 		}
 	}
 	return offers
+}
+
+// withoutFirst deletes the first occurrence of a name. Two computers may have the same name.
+func withoutFirst(names []string, name string) []string {
+	if i := slices.Index(names, name); i >= 0 {
+		return slices.Delete(names, i, i+1)
+	}
+	return names
 }
 
 // followGrant points a webhook at the successor of its room.

@@ -23,6 +23,7 @@ var warningsWithoutDelay = []chat.WarningKind{
 	chat.WarnLeftBehind,
 	chat.WarnMissedSettings,
 	chat.WarnMissedMembers,
+	chat.WarnLeftOutGuests,
 	chat.WarnRemovedCreator,
 	chat.WarnInviteEnded,
 	chat.WarnReordered,

@@ -22,7 +22,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
 		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain, chat.WarnInviteEnded,
-		chat.WarnLeftBehind, chat.WarnVoidAdmission, chat.WarnMissedSettings, chat.WarnMissedMembers, chat.WarnRemovedCreator:
+		chat.WarnLeftBehind, chat.WarnVoidAdmission, chat.WarnMissedSettings, chat.WarnMissedMembers, chat.WarnRemovedCreator,
+		chat.WarnLeftOutGuests:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -153,6 +154,9 @@ func trustWarning(w chat.Warning) (message, hint string) {
 	case chat.WarnRemovedCreator:
 		message = fmt.Sprintf("A removed computer of %s has changed members or settings. The changes stand, because it had created the room.", people)
 		return message, fmt.Sprintf("If somebody else has that computer, undo them in a new room: tertulia rooms continue %.12s", w.RoomID)
+	case chat.WarnLeftOutGuests:
+		message = fmt.Sprintf("The offer to continue the room also leaves out %s, who joined through the lost computer after its loss.", people)
+		return message, "If you are sure that a computer belongs to one of you, send its owner an invite (tertulia invite)."
 	case chat.WarnMissedMembers:
 		message = fmt.Sprintf("The offer to continue the room did not know %s, who had joined the earlier room.", people)
 		return message, "If they belong here, send them an invite (tertulia invite)."

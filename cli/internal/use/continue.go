@@ -45,7 +45,7 @@ A computer of your own that you leave behind is also removed from your devices.`
 	cmd.Flags().StringArrayVar(&without, "without", nil,
 		"leave this `MEMBER` behind: a person's name for all their computers, or the node id of one; can be repeated")
 	cmd.Flags().StringVar(&lostSince, "lost-since", "", "the `TIME` of the loss: a date, a time of day, or both")
-	cmd.Flags().BoolVar(&sure, "yes", false, "make the offer; without this flag, the command only shows who would be left behind")
+	cmd.Flags().BoolVar(&sure, "yes", false, "make the offer; without this flag, the command only says what it would do")
 	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, room string, _ []string) error {
 		since, err := userinput.PastMoment(lostSince, zone.Now())
 		if err != nil {
@@ -62,13 +62,31 @@ A computer of your own that you leave behind is also removed from your devices.`
 		env.Tell("The room continues. The other members see your offer when they next meet a member who has it.",
 			"They agree in the window, or with: tertulia rooms follow NAME")
 		tellCodesStay(ctx, env, c, room, successor.ID)
+		tellOfLeftOutGuests(ctx, env, c, successor.ID)
 		return printRooms(env, flags.json, successor)
 	})
 	return cmd
 }
 
+// tellOfLeftOutGuests prints the warning chat.WarnLeftOutGuests of a successor, if it has one.
+func tellOfLeftOutGuests(ctx context.Context, env command.Env, c *client.Client, successor string) {
+	view, _ := c.View(ctx) // no warnings after an error
+	for _, w := range view.Warnings {
+		if w.Kind == chat.WarnLeftOutGuests && w.RoomID == successor {
+			env.Tell(terminal.WarningWords(w))
+		}
+	}
+}
+
 // previewContinuing returns the error that says what the command would do with --yes.
 func previewContinuing(ctx context.Context, c *client.Client, o *chat.ContinueOptions) error {
+	room, err := c.Room(ctx, o.Room)
+	if err != nil {
+		return err
+	}
+	if room.Private() {
+		return chat.Errorf(chat.CodeForbidden, "%s is not a group, so nobody can continue it in a new room.", room.Name)
+	}
 	members, err := c.Members(ctx, o.Room)
 	if err != nil {
 		return err
@@ -94,6 +112,7 @@ func previewContinuing(ctx context.Context, c *client.Client, o *chat.ContinueOp
 		who += "What was done there until now stays valid, unless you give the time of the loss with --lost-since."
 	default:
 		who += words.LostSince(o.LostSince) + " Its edits, votes, removals and changes of settings since then are undone. " +
+			"Whoever has joined through it since then is left out too, even with another member's invite. " +
 			"A message that it has deleted may be gone for good."
 	}
 	if devices, _ := c.Devices(ctx); len(devices) > 1 && len(names) > 0 { // the preview does not depend on this list

@@ -49,6 +49,6 @@ func LostSince(t time.Time) string {
 
 // WithoutCreator is the advice for a repair that only the creator's computer can make. It starts with a space.
 func WithoutCreator(room string) string {
-	return fmt.Sprintf(" (Without the creator, any member can go on in a new room; "+
+	return fmt.Sprintf(" (In a group, any member can instead go on in a new room; "+
 		"for a lost computer, add --without MEMBER: tertulia rooms continue %.12s)", room)
 }

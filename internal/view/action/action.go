@@ -90,6 +90,7 @@ const (
 	IconPrint    Icon = "file"
 	IconSave     Icon = "save"
 	IconShield   Icon = "shield"
+	IconText     Icon = "file"
 	IconTick     Icon = "tick"
 	IconTrash    Icon = "trash"
 	IconUp       Icon = "up"

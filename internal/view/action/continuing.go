@@ -38,7 +38,7 @@ func (s Set) continueWithout(r *chat.Room, lost string) Action {
 		d := &Dialog{
 			Title:  s.Lang.Tr(phrase.ContinueRoom),
 			Text:   s.Lang.Tr(phrase.ContinueAbout),
-			Fields: []Field{computers, lostSince},
+			Fields: []Field{lostSince, computers},
 			Notes:  []string{s.Lang.Tr(phrase.LostSinceAbout)},
 		}
 		if devices, _ := s.Node.Devices(ctx); len(devices) > 1 { // the offer does not depend on this list

@@ -64,7 +64,7 @@ func (s Set) InternetSwitch(state chat.InternetState) Action {
 func (s Set) InternetDetails() Action {
 	d := &Dialog{Title: s.Lang.Tr(phrase.Internet), Text: s.Lang.Tr(phrase.InternetDetails)}
 	load := func(context.Context) (*Dialog, error) { return d, nil } // a Dialog without Submit would be drawn as a menu
-	return Action{ID: "details", Label: s.Lang.Tr(phrase.Details), Icon: IconShield, Load: load}
+	return Action{ID: "details", Label: s.Lang.Tr(phrase.Details), Icon: IconText, Load: load}
 }
 
 // internet opens a dialog with the InternetSwitch.

@@ -36,6 +36,9 @@ func (ds *Devices) askedRooms(ctx context.Context, b devicebook.Book) []ordering
 			}
 			continue
 		}
+		if isTakenBack(b, id) {
+			continue
+		}
 		isUnseen := r == nil && !ds.host.HasDeleted(ctx, id)
 		if isUnseen || r != nil && mustJoinToLeave(r.View()) { // the first invite may name only the device that has left
 			rooms = append(rooms, id)
@@ -79,4 +82,13 @@ func mustJoinToLeave(v *roomview.View) bool {
 	notAdmitted := []chat.WaitReason{chat.WaitApproval, chat.WaitCreator}
 	isJoining := v.Meta.State == string(chat.Joining)
 	return isJoining && !v.Private() && !slices.Contains(notAdmitted, v.Room.Waiting.Reason)
+}
+
+// isTakenBack reports whether the person has left a successor and returned to the room that it continues. Possibly nobody else has
+// joined that successor, so a linked device must not wait to join it in order to leave it.
+func isTakenBack(b devicebook.Book, successor ordering.RoomID) bool {
+	old, hasFollowed := devicebook.ID(b[people.ChoiceOf(people.ChoiceFollowed, successor)].Value)
+	choice, isKnown := b[people.ChoiceOf(people.ChoiceRoom, successor)]
+	hasLeft := isKnown && choice.Value == ""
+	return hasFollowed && hasLeft && b[people.ChoiceOf(people.ChoiceRoom, ordering.RoomID(old))].Value == people.Chosen
 }

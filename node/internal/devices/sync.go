@@ -328,7 +328,7 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 		s := r.View().Room.Settings
 		s.Archived = value == people.Chosen
 		return true, ds.node.SetRoomSettings(ctx, about, s)
-	case kind == people.ChoiceFollowed && r != nil:
+	case kind == people.ChoiceFollowed && r != nil && !isTakenBack(ds.Book(), id):
 		oldID, _ := devicebook.ID(value)
 		if old := ds.rooms.Room(oldID); old != nil && old != r {
 			return true, old.SetFollowed(ctx, id, true)
@@ -337,7 +337,7 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 		return false, ds.followAcceptance(ctx, r)
 	case kind == people.ChoiceRoom && value == people.Chosen:
 		return inside, nil // [Devices.syncWith] requests the invite
-	case kind == people.ChoiceRoom && r != nil && mustJoinToLeave(r.View()):
+	case kind == people.ChoiceRoom && r != nil && mustJoinToLeave(r.View()) && !isTakenBack(ds.Book(), id):
 		return false, nil // only a device that has the history can write its Leave entry
 	case kind == people.ChoiceRoom && inside && ds.isStaleRefusal(r.View()):
 		return true, ds.overruleRefusal(ctx, r.View())

@@ -11,7 +11,8 @@ import (
 )
 
 // passOfferOn sends the offer of successor to the connected devices that it leaves behind, and to the members that lack
-// successor: they have yet to follow, or were restored from an older backup.
+// successor: they have yet to follow, or were restored from an older backup. A member that was removed from successor in the
+// meantime gets the offer too, and learns of its removal when it follows.
 func (f *Follower) passOfferOn(old, successor *replica.Room) {
 	v := successor.View()
 	offer := old.View().OfferOf(successor.ID, v.Creator())
@@ -19,7 +20,9 @@ func (f *Follower) passOfferOn(old, successor *replica.Room) {
 		return
 	}
 	for d, peer := range f.host.Connections.Unaware(successor.ID) {
-		isConcerned := v.Member[d] && !v.Bars(d) || slices.Contains(offer.Without, d)
+		_, isExcludedLater := old.View().ExcludedLater[d]
+		isRemovedSince := isExcludedLater && !old.View().Legacy.HasRemoved(d)
+		isConcerned := v.Member[d] && !v.Bars(d) || isRemovedSince || slices.Contains(offer.Without, d)
 		at := deviceIn{successor.ID, d}
 		if f.informed[at] == peer.Session || !isConcerned {
 			continue

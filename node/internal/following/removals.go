@@ -24,38 +24,62 @@ func (f *Follower) updateBars(ctx context.Context, old, successor *replica.Room)
 		errs = successor.Retitle(ctx)
 	}
 	before := old.View()
-	isCurrent := maps.Equal(f.rooms.ExcludedLater(before), before.ExcludedLater) && slices.Equal(f.rooms.DemotedLater(before), before.DemotedLater)
+	isCurrent := maps.Equal(f.rooms.ExcludedLater(before), before.ExcludedLater) &&
+		slices.Equal(f.rooms.JoinedLater(before), before.JoinedLater) &&
+		slices.Equal(f.rooms.DemotedLater(before), before.DemotedLater)
 	if before.Legacy != nil && !isCurrent {
 		errs = errors.Join(errs, old.Retitle(ctx))
 	}
 	return errs
 }
 
-// unlinkLost removes the user's own devices that are left behind. They would otherwise learn of the successor, and link more
-// devices that join it. A device stays if somebody else has invited it to the successor.
+// unlinkLost removes the user's own devices that are left behind, and their guests. They would otherwise learn of the successor, and
+// link more devices that join it. A device stays if somebody else has invited it to the successor. If that device was left behind, it
+// has turned up again, and may have linked the guests for its owner, so these stay too.
 func (f *Follower) unlinkLost(ctx context.Context, old, successor *replica.Room) (errs error) {
-	for d := range old.View().LeftBehind {
-		if !f.node.IsLinked(d) || !isLost(old.View(), d) {
+	v := old.View()
+	var lost, guests []ordering.DeviceKey
+	hasTurnedUp := isNamedAsLost(v, f.host.Device)
+	for _, m := range v.Members {
+		d := m.Device
+		isNamed := isNamedAsLost(v, d)
+		if d == f.host.Device || !f.node.IsLinked(d) || !isNamed && !v.IsLeftOutAsGuest(d) {
 			continue
 		}
-		isInvited, err := replica.Inspect(ctx, successor, func(c *core.Core) bool {
-			isOwn := func(host ordering.DeviceKey) bool { return host == f.host.Device || f.node.IsLinked(host) }
-			return c.Graph().IsMember(d) && !slices.ContainsFunc(c.Graph().HostsOf(d), isOwn)
-		})
-		if err == nil && !isInvited {
-			err = f.node.RemoveDevice(ctx, p2p.PeerIDOf(d))
+		isInvited, err := f.isInvitedByOthers(ctx, successor, d)
+		switch {
+		case err != nil:
+			return err
+		case isInvited:
+			hasTurnedUp = hasTurnedUp || isNamed
+		case isNamed:
+			lost = append(lost, d)
+		default:
+			guests = append(guests, d)
 		}
-		errs = errors.Join(errs, err)
+	}
+	if !hasTurnedUp {
+		lost = append(lost, guests...)
+	}
+	for _, d := range lost {
+		errs = errors.Join(errs, f.node.RemoveDevice(ctx, p2p.PeerIDOf(d)))
 	}
 	return errs
 }
 
-// isLost reports whether a followed offer leaves d behind, or d is a guest of a device that is left behind.
-func isLost(v *roomview.View, d ordering.DeviceKey) bool {
-	leavesBehind := func(o roomview.Offer) bool {
+// isNamedAsLost reports whether an offer that the user has followed names d as a device to leave behind.
+func isNamedAsLost(v *roomview.View, d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(v.Offers, func(o roomview.Offer) bool {
 		return slices.Contains(v.Followed, o.Successor) && slices.Contains(o.Without, d)
-	}
-	return slices.ContainsFunc(v.Offers, leavesBehind) || v.Legacy != nil && slices.Contains(v.Legacy.Guests, d)
+	})
+}
+
+// isInvitedByOthers reports whether d is a member of r, and none of the user's devices has invited or admitted it.
+func (f *Follower) isInvitedByOthers(ctx context.Context, r *replica.Room, d ordering.DeviceKey) (bool, error) {
+	isOwn := func(host ordering.DeviceKey) bool { return host == f.host.Device || f.node.IsLinked(host) }
+	return replica.Inspect(ctx, r, func(c *core.Core) bool {
+		return c.Graph().IsMember(d) && !slices.ContainsFunc(c.Graph().HostsOf(d), isOwn)
+	})
 }
 
 // repeatRemovals lets an administrator remove from successor the devices that were removed from old without the knowledge of the

@@ -94,6 +94,25 @@ func (g *Registry) ExcludedLater(v *roomview.View) map[ordering.DeviceKey]int64 
 	return excluded
 }
 
+// JoinedLater returns the members of the room of v that take part in one of its successors, although the offer of that successor did
+// not include them.
+func (g *Registry) JoinedLater(v *roomview.View) (devices []ordering.DeviceKey) {
+	for _, id := range v.Followed {
+		offer, r := v.OfferOf(id, ordering.DeviceKey{}), g.Room(id)
+		if offer == nil || r == nil || !r.View().Inside() {
+			continue
+		}
+		successor := r.View()
+		for _, m := range v.Members {
+			takesPart := successor.Member[m.Device] && !successor.Bars(m.Device)
+			if takesPart && !slices.Contains(offer.Kept, m.Device) {
+				devices = append(devices, m.Device)
+			}
+		}
+	}
+	return devices
+}
+
 // DemotedLater returns the administrators of the room of v that are ordinary members of its newest successor.
 func (g *Registry) DemotedLater(v *roomview.View) (devices []ordering.DeviceKey) {
 	if !v.IsContinued() {

@@ -28,7 +28,7 @@ func (r *Room) WasRemovedByLeftBehind(ctx context.Context, d ordering.DeviceKey)
 		}
 		return removal.Origin.Device
 	})
-	return r.View().HasLeftBehind(remover)
+	return r.View().WasLeftBehind(remover)
 }
 
 // FetchFromFollower fetches the entries that a follower has and this device lacks, and then their room keys.

@@ -77,14 +77,14 @@ func (vs *views) fillLeftBehind(v *roomview.View) {
 		return
 	}
 	v.ExcludedLater = vs.Siblings.ExcludedLater(v)
+	v.JoinedLater = vs.Siblings.JoinedLater(v)
 	v.DemotedLater = vs.Siblings.DemotedLater(v)
 	v.LeftBehind = make(map[ordering.DeviceKey]int64)
 	maps.Copy(v.LeftBehind, v.ExcludedLater)
 	maps.Copy(v.LeftBehind, lostSince(followed))
 	v.Legacy = vs.legacy(v, followed)
 	for _, d := range v.Legacy.Guests {
-		isIncluded := slices.ContainsFunc(followed, func(o roomview.Offer) bool { return slices.Contains(o.Kept, d) })
-		if d != vs.Host.Device && !isIncluded {
+		if d != vs.Host.Device && v.IsLeftOutAsGuest(d) && !slices.Contains(v.JoinedLater, d) {
 			v.LeftBehind[d] = math.MinInt64
 		}
 	}

@@ -397,6 +397,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Followed = old.Followed
 	v.LeftBehind = old.LeftBehind
 	v.ExcludedLater = old.ExcludedLater
+	v.JoinedLater = old.JoinedLater
 	v.DemotedLater = old.DemotedLater
 	v.Legacy = old.Legacy
 	v.Keepers = old.Keepers

@@ -23,16 +23,22 @@ type Legacy struct {
 	Timer     time.Duration
 }
 
-// Digest identifies the settings, and which of the given devices are administrators.
-func (l *Legacy) Digest(devices []ordering.DeviceKey) [8]byte {
-	var admins []ordering.DeviceKey
-	for _, d := range devices {
-		if m, _ := l.Member(d); m.Admin > 0 {
-			admins = append(admins, d)
+// Digest identifies the name, the profile, the rules and the timer.
+func (l *Legacy) Digest() [8]byte {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %x %q %d", l.Name, l.Profile.Description, l.Profile.Picture, l.Rules, l.Timer))
+	return [8]byte(sum[:])
+}
+
+// Matches reports whether an offer has the same settings and administrators. Devices that have gone since do not count.
+func (l *Legacy) Matches(o *Offer) bool {
+	for i, d := range o.Kept {
+		m, isKnown := l.Member(d)
+		isAdmin, wasAdmin := m.Admin > 0, i < o.Admins
+		if isKnown && !m.Former && isAdmin != wasAdmin {
+			return false
 		}
 	}
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %x %q %d %x", l.Name, l.Profile.Description, l.Profile.Picture, l.Rules, l.Timer, admins))
-	return [8]byte(sum[:])
+	return l.Digest() == o.Settings
 }
 
 // Member returns a member or former member. l may be nil.

@@ -15,7 +15,8 @@ import (
 type Offer struct {
 	Successor ordering.RoomID
 	Without   []ordering.DeviceKey // the devices that the author has chosen to leave behind
-	Kept      []ordering.DeviceKey // the devices that the author has admitted to the successor
+	Kept      []ordering.DeviceKey // the devices that the author has admitted to the successor, the administrators first
+	Admins    int                  // how many of Kept are administrators
 	WallMS    int64                // when the offer was made
 	LostMS    int64                // since when others may have the devices in Without; at most WallMS
 	Settings  [8]byte              // Legacy.Digest as the author knew it
@@ -35,6 +36,7 @@ func (o *Offer) Sign(key ed25519.PrivateKey, room ordering.RoomID) string {
 	out.Raw(o.Successor[:])
 	out.Raw(o.Settings[:])
 	out.U16(uint16(len(o.Without)))
+	out.U16(uint16(o.Admins))
 	for _, d := range slices.Concat(o.Without, o.Kept) {
 		out.Raw(d[:])
 	}
@@ -63,11 +65,12 @@ func ParseOffer(text string, author ordering.DeviceKey, room ordering.RoomID) (O
 	in.Fill(o.Successor[:])
 	in.Fill(o.Settings[:])
 	without := int(in.U16())
+	o.Admins = int(in.U16())
 	var devices []ordering.DeviceKey
 	for len(in.B) > 0 && in.Err == nil {
 		devices = append(devices, in.Device())
 	}
-	if in.Err != nil || without > len(devices) || o.Successor == room {
+	if in.Err != nil || without+o.Admins > len(devices) || o.Successor == room {
 		return Offer{}, false
 	}
 	o.Without, o.Kept = devices[:without], devices[without:]
@@ -111,11 +114,22 @@ func (v *View) Creator() ordering.DeviceKey {
 	return ordering.DeviceKey{}
 }
 
-// HasLeftBehind reports whether the user has followed an offer that leaves d behind, or the device
+// WasLeftBehind reports whether the user has followed an offer that leaves d behind, or the device
 // through which d has come in since the loss. It is also true for a device that a successor has excluded.
-func (v *View) HasLeftBehind(d ordering.DeviceKey) bool {
+func (v *View) WasLeftBehind(d ordering.DeviceKey) bool {
 	_, isLeftBehind := v.LeftBehind[d]
 	return isLeftBehind
+}
+
+// HasLeftBehind is like WasLeftBehind, but is false once d has been invited to the successor after all.
+func (v *View) HasLeftBehind(d ordering.DeviceKey) bool {
+	return v.WasLeftBehind(d) && !slices.Contains(v.JoinedLater, d)
+}
+
+// IsLeftOutAsGuest reports whether d has come in through a lost device since its loss, and no offer that the user has followed includes d.
+func (v *View) IsLeftOutAsGuest(d ordering.DeviceKey) bool {
+	includes := func(o Offer) bool { return slices.Contains(v.Followed, o.Successor) && slices.Contains(o.Kept, d) }
+	return v.Legacy != nil && slices.Contains(v.Legacy.Guests, d) && !slices.ContainsFunc(v.Offers, includes)
 }
 
 // IsDisowned reports whether d was lost or excluded when it wrote a line at wallMS. The device may be stolen, so
@@ -143,7 +157,7 @@ func (v *View) MayBeDisowned(line *storage.Row) bool {
 func (v *View) OpenOffers() (open []chat.Offer) {
 	for i := range v.Offers {
 		o := &v.Offers[i]
-		if slices.Contains(v.Followed, o.Successor) || v.HasLeftBehind(o.By) {
+		if slices.Contains(v.Followed, o.Successor) || v.WasLeftBehind(o.By) {
 			continue
 		}
 		by := o.By

@@ -116,6 +116,9 @@ func (v *View) RequireCreator(act string) error {
 	case v.Founder != v.Origin.Device && v.FirstOf(v.Founder) == v.FirstOf(v.Origin.Device):
 		return chat.Errorf(chat.CodeForbidden, "Only the computer that created %s can %s.", v.Meta.Name, act).
 			WithHint("Do this on your other computer.")
+	case v.Founder != v.Origin.Device && v.Private():
+		return chat.Errorf(chat.CodeForbidden, "Only the computer that created %s can %s.", v.Meta.Name, act).
+			WithHint("Ask the other person. If that computer is lost, leave this conversation and start a new one.")
 	case v.Founder != v.Origin.Device && v.Members[made].Former:
 		return chat.Errorf(chat.CodeForbidden, "Only the member who created %s can %s.", v.Meta.Name, act).
 			WithHint("The creator, %s, is no longer a member. Invite them back first, or go on without them: "+

@@ -108,7 +108,8 @@ func (v *View) SamePeerConfig(old *View) bool {
 		reflect.DeepEqual(v.Mailboxes, old.Mailboxes) &&
 		maps.Equal(v.Guests, old.Guests) &&
 		maps.Equal(v.Keepers, old.Keepers)
-	sameBars := maps.Equal(v.Missed, old.Missed) && maps.Equal(v.Uninvited, old.Uninvited) && maps.Equal(v.LeftBehind, old.LeftBehind)
+	sameBars := maps.Equal(v.Missed, old.Missed) && maps.Equal(v.Uninvited, old.Uninvited)
+	sameBars = sameBars && maps.Equal(v.LeftBehind, old.LeftBehind) && slices.Equal(v.JoinedLater, old.JoinedLater)
 	return samePeers && sameBars && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
 }
 

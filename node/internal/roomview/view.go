@@ -140,6 +140,8 @@ type View struct {
 	LeftBehind map[ordering.DeviceKey]int64
 	// ExcludedLater has the members that a successor has removed, or has left behind in turn, with the same kind of value.
 	ExcludedLater map[ordering.DeviceKey]int64
+	// JoinedLater has the members that take part in a successor although its offer did not include them.
+	JoinedLater []ordering.DeviceKey
 	// DemotedLater has the administrators that are ordinary members of the successor.
 	DemotedLater []ordering.DeviceKey
 	// Legacy is the room without what the followed offers disown. It is nil unless the room is continued.

@@ -9,7 +9,10 @@ import (
 	"tertulia/ordering"
 )
 
-const missedSettingsTTL = 7 * 24 * time.Hour
+const (
+	missedSettingsTTL = 7 * 24 * time.Hour
+	leftOutGuestsTTL  = 7 * 24 * time.Hour
+)
 
 // successorWarnings returns the warnings about what the offer that has led to the room of v has missed.
 func (rp *Reporter) successorWarnings(v *roomview.View) (all []chat.Warning) {
@@ -27,13 +30,26 @@ func (rp *Reporter) successorWarnings(v *roomview.View) (all []chat.Warning) {
 	}
 	age := rp.host.Since(time.UnixMilli(offer.WallMS))
 	// A device that lacks the offer's line may also lack changes that the author knew.
-	if offer.Arrival != 0 && age < missedSettingsTTL && old.Legacy.Digest(offer.Kept) != offer.Settings {
+	if offer.Arrival != 0 && age < missedSettingsTTL && !old.Legacy.Matches(offer) {
 		all = append(all, chat.Warning{Kind: chat.WarnMissedSettings, Room: v.Meta.Name, RoomID: v.Room.ID})
 	}
 	if names := missedMembers(old, v); age < conflictTTL && len(names) > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnMissedMembers, Members: names, Room: v.Meta.Name, RoomID: v.Room.ID})
 	}
+	if names := leftOutGuests(old); age < leftOutGuestsTTL && v.Room.Admin && len(names) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnLeftOutGuests, Members: names, Room: v.Meta.Name, RoomID: v.Room.ID})
+	}
 	return all
+}
+
+// leftOutGuests names the computers that are left out of the successor of old, because they came in through a lost one.
+func leftOutGuests(old *roomview.View) (names []string) {
+	for _, d := range old.Legacy.Guests {
+		if old.Member[d] && old.HasLeftBehind(d) {
+			names = append(names, old.ComputerOf(d))
+		}
+	}
+	return names
 }
 
 // missedMembers names the people of the room old who were never admitted to its successor, and are not left behind.

@@ -1,0 +1,136 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+)
+
+// These tests are about computers that an offer has left out, and that are invited to the successor after all.
+
+// returnsByInviteOf joins the successor of the lobby by an invite of host, and then follows the offer.
+func (r *rig) returnsByInviteOf(host *rig) {
+	r.t.Helper()
+	old, successor := r.state(lobby).ID, host.state(lobby).ID
+	must(r.JoinRoom(r.t.Context(), host.invite(chat.InviteOptions{})))(r.t)
+	r.untilState(successor, chat.Joined)
+	r.until("it has the offer", func() bool { return len(r.state(old).Offers) == 1 })
+	if offer := r.state(old).Offers[0]; !offer.Included || len(offer.Unlinks) > 0 {
+		r.t.Errorf("the offer is %+v", offer)
+	}
+	must(r.FollowRoom(r.t.Context(), old, successor))(r.t)
+}
+
+func TestComputerThatHasTurnedUpAgainLinksAnother(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		switchOff(ana)
+		bob.continues("Ana")
+		switchOn(ana)
+		ana.returnsByInviteOf(bob)
+		tablet := ana.linkNew("tablet")
+		time.Sleep(time.Minute)
+		bob.tell("welcome back")
+		tablet.withText("welcome back")
+		if devices := must(ana.Devices(t.Context()))(t); len(devices) != 2 {
+			t.Errorf("the devices are %+v", devices)
+		}
+	})
+}
+
+func TestGuestOfALostComputerIsReportedAndGetsTheEarlierRoomOnceInvited(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		lost := time.Now()
+		time.Sleep(time.Second)
+		replacement, _ := newcomer(ana, "new-laptop", "Dee")
+		time.Sleep(meetingTime)
+		switchOff(ana, cid, replacement)
+		bob.continuesSince(lost, "Ana")
+		if w := bob.untilWarned(chat.WarnLeftOutGuests); len(w.Members) != 1 {
+			t.Errorf("the warning is %+v", w)
+		}
+		switchOn(replacement)
+		replacement.tell("my new laptop")
+		replacement.returnsByInviteOf(bob)
+		time.Sleep(meetingTime)
+		if m := bob.withText("my new laptop"); m.LeftBehind {
+			t.Errorf("the message is still marked: %+v", m)
+		}
+		if w, isWarned := bob.warned(chat.WarnLeftOutGuests); isWarned {
+			t.Errorf("the warning stays: %+v", w)
+		}
+
+		switchOff(bob, replacement)
+		cid.workAlone(func() { cid.tell("rehearsal moved") })
+		switchOn(bob, cid, replacement)
+		cid.follows()
+		replacement.withText("rehearsal moved")
+	})
+}
+
+func TestMemberWhoIsRemovedFromTheSuccessorBeforeFollowingLearnsOfThat(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		switchOff(ana, cid)
+		successor := bob.continues("Ana")
+		bob.expel(cid)
+		time.Sleep(meetingTime)
+		switchOn(cid)
+		cid.untilOffers(1)
+		must(cid.FollowRoom(t.Context(), lobby, successor.ID))(t)
+		cid.untilState(successor.ID, chat.Failed)
+		if w := cid.state(successor.ID).Waiting; w.Reason != chat.WaitRemoved {
+			t.Errorf("the reason is %+v", w)
+		}
+	})
+}
+
+func TestUnlinkingAnAdministratorsDeviceIsNoMissedSetting(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		tablet := ana.linkNew("tablet")
+		time.Sleep(meetingTime)
+		bob.continues()
+		ana.follows()
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.RemoveDevice(t.Context(), tablet.NodeID()))
+		time.Sleep(meetingTime)
+		for _, r := range all {
+			if _, isWarned := r.warned(chat.WarnMissedSettings); isWarned {
+				t.Errorf("%s is warned", r.NodeID())
+			}
+		}
+	})
+}
+
+func TestLinkedDeviceDoesNotFollowAWithdrawnOffer(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana := all[0]
+		old := ana.state(lobby).ID
+		tablet := ana.linkNew("tablet")
+		time.Sleep(meetingTime)
+		switchOff(tablet)
+		successor := ana.continues("Cid")
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.LeaveRoom(t.Context(), successor.ID))
+		switchOn(tablet)
+		time.Sleep(time.Minute)
+		rooms := must(tablet.Rooms(t.Context()))(t)
+		if slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.ID == successor.ID }) || tablet.state(lobby).ID != old {
+			t.Errorf("the tablet lists %+v", rooms)
+		}
+	})
+}
