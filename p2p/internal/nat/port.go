@@ -4,10 +4,12 @@ import (
 	"encoding/binary"
 	"fmt"
 	"net/netip"
+	"slices"
 
 	ma "github.com/multiformats/go-multiaddr"
 
 	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/netwatch"
 )
 
 // port is a port on which the node listens.
@@ -34,6 +36,15 @@ func portsOf(listen []ma.Multiaddr) (ports []port) {
 		}
 	}
 	return ports
+}
+
+// onRoutes returns the listen addresses that a router's packets reach. The router forwards to the source address of a default
+// route, so a socket that is bound to another address, such as that of a VPN, does not count.
+func onRoutes(listen []ma.Multiaddr, state netwatch.State) []ma.Multiaddr {
+	return slices.DeleteFunc(slices.Clone(listen), func(l ma.Multiaddr) bool {
+		ip := netaddr.IP(l)
+		return !ip.IsUnspecified() && state.Routes().Index(ip) < 0
+	})
 }
 
 // at returns the multiaddr of p's transport at an external address, which must be IPv4.

@@ -35,6 +35,7 @@ const (
 // basichost.NATManager.
 type PortMap struct {
 	log   *slog.Logger
+	state func() netwatch.State
 	find  func(ctx context.Context, answered func()) iter.Seq[router]
 	again wake.Signal // signals that the router may have changed
 
@@ -46,7 +47,8 @@ type PortMap struct {
 // NewPortMap returns a PortMap for the router of the default route in the current state.
 func NewPortMap(state func() netwatch.State, log *slog.Logger) *PortMap {
 	return &PortMap{
-		log: log,
+		log:   log,
+		state: state,
 		find: func(ctx context.Context, answered func()) iter.Seq[router] {
 			return findRouters(ctx, state(), answered)
 		},
@@ -59,14 +61,13 @@ func NewPortMap(state func() netwatch.State, log *slog.Logger) *PortMap {
 // changed whenever a result of GetMapping changes.
 func (p *PortMap) Run(ctx context.Context, listen []ma.Multiaddr, changed func()) {
 	defer p.settle()
-	ports := portsOf(listen)
-	if len(ports) == 0 {
+	if len(portsOf(listen)) == 0 {
 		return
 	}
 	var held *lease
 	for pause := routerFirst; ; {
 		if held == nil || held.renew(ctx) != nil && ctx.Err() == nil {
-			held = p.acquire(ctx, ports)
+			held = p.acquire(ctx, portsOf(onRoutes(listen, p.state())))
 		}
 		if p.publish(held.addrs()) {
 			changed()
@@ -95,6 +96,9 @@ func (p *PortMap) Run(ctx context.Context, listen []ma.Multiaddr, changed func()
 
 // acquire maps ports at the first router that agrees. It returns nil if there is none.
 func (p *PortMap) acquire(ctx context.Context, ports []port) *lease {
+	if len(ports) == 0 {
+		return nil
+	}
 	unanswered := time.AfterFunc(answerGrace, p.settle)
 	defer unanswered.Stop()
 	for r := range p.find(ctx, func() { unanswered.Stop() }) {

@@ -7,12 +7,15 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"net/netip"
+	"slices"
 	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	ma "github.com/multiformats/go-multiaddr"
+
+	"tertulia/p2p/internal/netwatch"
 )
 
 var (
@@ -71,7 +74,7 @@ func (r *fakeRouter) find(ctx context.Context, answered func()) iter.Seq[router]
 // start runs a PortMap behind the router, and waits as an invite does.
 func (r *fakeRouter) start(t *testing.T) (p *PortMap, stop func()) {
 	r.mapped = map[port]uint16{}
-	p = NewPortMap(nil, slog.New(slog.DiscardHandler))
+	p = NewPortMap(func() netwatch.State { return nil }, slog.New(slog.DiscardHandler))
 	p.find = r.find
 	ctx, cancel := context.WithCancel(t.Context())
 	var running sync.WaitGroup
@@ -167,4 +170,15 @@ func TestRouterIsSearchedAgainAfterAnOutageAndInANewNetwork(t *testing.T) {
 		synctest.Wait()
 		wantMapping(t, p, listenTCP, "/ip4/5.6.7.8/tcp/4001")
 	})
+}
+
+func TestPortThatIsBoundToAnotherAddressThanTheDefaultRoutesIsNotMapped(t *testing.T) {
+	state := netwatch.State{
+		{Prefix: netip.MustParsePrefix("192.168.1.5/24"), Kind: netwatch.Default},
+		{Prefix: netip.MustParsePrefix("10.8.0.1/24"), Kind: netwatch.Physical},
+	}
+	atHome, inVPN := ma.StringCast("/ip4/192.168.1.5/tcp/4002"), ma.StringCast("/ip4/10.8.0.1/tcp/4003")
+	if got := portsOf(onRoutes([]ma.Multiaddr{listenTCP, atHome, inVPN}, state)); !slices.Equal(got, []port{{"tcp", 4001}, {"tcp", 4002}}) {
+		t.Errorf("the ports are %v", got)
+	}
 }
