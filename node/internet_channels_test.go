@@ -30,7 +30,6 @@ func TestRemovalClosesRendezvousChannelsOfRemovedMemberAndOldInvites(t *testing.
 		nodes := party(t, "n1", "n2", "n3")
 		a, b, c := nodes[0], nodes[1], nodes[2]
 		link := must(invite.Parse(a.invite(chat.InviteOptions{}), time.Now()))(t)
-		link.Ticket = a.groupSecret().Ticket(link.PublicKey())
 		sought := invites.GuestChannels(link)
 		hosted := map[*rig]p2p.Channel{
 			a: {Role: p2p.AsHost, Secret: sought[0].Secret, Room: link.Room},

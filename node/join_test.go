@@ -94,12 +94,12 @@ func TestAWrongInviteAdmitsNobody(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
 		a.create(lobby)
 		link := a.invite(chat.InviteOptions{})
-		last := link[len(link)-5]
+		middle := len(link) / 2
 		swap := "a"
-		if last == 'a' {
+		if link[middle] == 'a' {
 			swap = "b"
 		}
-		_, err := b.JoinRoom(t.Context(), link[:len(link)-5]+swap+link[len(link)-4:])
+		_, err := b.JoinRoom(t.Context(), link[:middle]+swap+link[middle+1:])
 		wantCode(t, err, chat.CodeInvalid)
 		l := must(invite.Parse(link, time.Now()))(t)
 		l.Secret[0] ^= 1

@@ -11,17 +11,23 @@ import (
 //
 //	tag, number of DHT nodes, IPv4 address and port of each, length of the ticket, ticket, checksum of the whole link
 //
+// An invite from a node that does not use the DHT has that section with another tag, for the sake of its ticket.
 // Every version ignores the text that follows a link, so versions without this section still accept the link.
 
 // MaxDHTNodes is the maximum number of DHT nodes in a link.
 const MaxDHTNodes = 4
 
-const internetTag = 1
+// The tags of the second section. Versions up to 0.4.0 ignore a section with ticketTag.
+const (
+	internetTag = 1
+	ticketTag   = 2
+)
 
 // internetSection is the content of the second section.
 type internetSection struct {
-	nodes  []netip.AddrPort
-	ticket string
+	nodes       []netip.AddrPort
+	ticket      string
+	isSearchOff bool // the link's author does not use the DHT
 }
 
 // addInternet ends the first section of a link, and appends the second one without its checksum.
@@ -36,7 +42,11 @@ func addInternet(e *ordering.Encoder, section internetSection) {
 		}
 	}
 	addChecksum(e)
-	e.U8(internetTag)
+	if section.isSearchOff {
+		e.U8(ticketTag)
+	} else {
+		e.U8(internetTag)
+	}
 	e.U8(count)
 	e.Raw(packed)
 	addText(e, section.ticket)
@@ -46,7 +56,9 @@ func addInternet(e *ordering.Encoder, section internetSection) {
 // if the section is missing or damaged.
 func readInternet(link []byte, offset int) (section internetSection, found bool) {
 	d := ordering.Decoder{B: link[offset:]}
-	d.Check(d.U8() == internetTag)
+	tag := d.U8()
+	d.Check(tag == internetTag || tag == ticketTag)
+	section.isSearchOff = tag == ticketTag
 	for range readCount(&d, MaxDHTNodes) {
 		var ip [4]byte
 		d.Fill(ip[:])
@@ -65,12 +77,12 @@ type internetLink interface {
 }
 
 func (l *Link) setInternet(section internetSection) {
-	l.Internet = true
+	l.Internet = !section.isSearchOff
 	l.DHTNodes = section.nodes
 	l.Ticket = section.ticket
 }
 
 func (a *Attach) setInternet(section internetSection) {
-	a.Internet = true
+	a.Internet = !section.isSearchOff
 	a.DHTNodes = section.nodes
 }

@@ -36,7 +36,7 @@ type Link struct {
 
 	Internet bool             // the issuer was using the public DHT
 	DHTNodes []netip.AddrPort // with Internet, at most MaxDHTNodes nodes through which to enter the DHT
-	Ticket   string           // with Internet, random bytes that locate the other members; may be empty
+	Ticket   string           // random bytes that locate the other members in the DHT; may be empty
 }
 
 // Peer is a member and where it listens.
@@ -67,8 +67,8 @@ func (l Link) String() string {
 	for _, p := range peers {
 		addPeer(&e, p)
 	}
-	if l.Internet {
-		addInternet(&e, internetSection{nodes: l.DHTNodes, ticket: l.Ticket})
+	if l.Internet || l.Ticket != "" {
+		addInternet(&e, internetSection{nodes: l.DHTNodes, ticket: l.Ticket, isSearchOff: !l.Internet})
 	}
 	return write(scheme, e)
 }

@@ -17,13 +17,13 @@ const (
 	maxKeptInvites    = 8 // at a keeper of the room
 )
 
-// addInternet adds to a link what its holder needs in the public DHT, if this node uses that.
+// addInternet adds to a link what its holder needs in the public DHT. The ticket is added even if this node does not use the DHT,
+// because other members may, now or later.
 func (r Manager) addInternet(l *invite.Link) {
 	l.Internet, _ = r.Host.InternetChoice()
-	if !l.Internet {
-		return
+	if l.Internet {
+		l.DHTNodes = r.Host.Net.DHTNodes(invite.MaxDHTNodes)
 	}
-	l.DHTNodes = r.Host.Net.DHTNodes(invite.MaxDHTNodes)
 	secret, _ := r.GroupSecret(r.Host.Ctx) // without a ticket, the link still leads to this node
 	l.Ticket = secret.Ticket(l.PublicKey())
 }
