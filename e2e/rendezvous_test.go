@@ -213,6 +213,33 @@ func TestAMemberWhoJoinedByALinkAdmitsItsNextHolder(t *testing.T) {
 	cleo.joined()
 }
 
+func TestAMemberWhoWasRemovedWhileAwayReturnsByANewLink(t *testing.T) {
+	t.Parallel()
+	ana, ben := friendsAtHome(t, plainHome, plainHome)
+	stopOvernight(ben)
+	ana.command("members", "remove", "lobby", "ben")
+	link := ana.invite()
+	ben.upWithDHT()
+	ben.command("rooms", "join", link)
+	ana.waitUntil("Ben is back", func() bool { return strings.Contains(ana.prints("members", "lobby"), "ben") })
+	ana.talksWith(ben, "welcome back")
+}
+
+func TestALinkFromBeforeTheSearchWasOnWorksWhileItsAuthorIsOff(t *testing.T) {
+	t.Parallel()
+	w := newInternet(t).withDHT(smallDHT)
+	ana, ben, cleo := w.home("ana", plainHome), w.home("ben", plainHome), w.home("cleo", plainHome)
+	ana.up("--bootstrap")
+	link := ana.invite()
+	ana.stop()
+	ana.upWithDHT()
+	ben.upWithDHT("--join", link)
+	ben.joined()
+	ana.stop()
+	cleo.upWithDHT("--join", link)
+	cleo.joined()
+}
+
 func TestAHomeWithADeadSeedUsesTheDHTNodesOfTheInvite(t *testing.T) {
 	t.Parallel()
 	w := newInternet(t).withDHT(smallDHT)

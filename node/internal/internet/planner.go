@@ -112,6 +112,9 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 	for _, r := range rooms {
 		v, hosted := r.View(), states[r].hosted
 		joins = append(joins, p.joinChannels(v)...)
+		if link := r.EnteredInvite(); link != nil && v.Inside() { // this device may have been removed without knowing it
+			joins = append(joins, p.inviteChannels(*link)...)
+		}
 		switch group, ok := p.groupChannel(v, states[r].secret); {
 		case !ok:
 		case !group.Paused && groups < maxGroupChannels:
@@ -215,16 +218,22 @@ func (p *Planner) joinChannels(v *roomview.View) (channels []p2p.Channel) {
 	if err != nil {
 		return nil
 	}
-	p.Host.Net.AddDHTNodes(link.DHTNodes)
-	if link.Expires.IsZero() || time.Now().Before(link.Expires) {
-		channels = invites.GuestChannels(link)
-	}
+	channels = p.inviteChannels(link)
 	if v.RequestKept { // the members no longer announce an invite that has expired, or is revoked or used up
 		for _, peer := range link.Peers {
 			channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: peer.Device})
 		}
 	}
 	return channels
+}
+
+// inviteChannels returns the channels in which the holder of an invite looks for members, unless the invite has expired.
+func (p *Planner) inviteChannels(link invite.Link) []p2p.Channel {
+	p.Host.Net.AddDHTNodes(link.DHTNodes)
+	if !link.Expires.IsZero() && !time.Now().Before(link.Expires) {
+		return nil
+	}
+	return invites.GuestChannels(link)
 }
 
 // requesterChannels returns the channels for the newcomers that have asked to join a room. Except at a mailbox, they are

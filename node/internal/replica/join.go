@@ -77,7 +77,8 @@ type joining struct {
 
 	StallAt time.Time // when the join counts as stalled
 	spare   spareInvite
-	Looks   RetrySchedule // retry schedule after a refusal (refused.go)
+	entered atomic.Pointer[invite.Link] // see Room.EnteredInvite
+	Looks   RetrySchedule               // retry schedule after a refusal (refused.go)
 	// stalls counts the admissions that came to nothing since the connections had the version stalledAmong. A member that
 	// does not accept this device's removal answers every request with an admission.
 	stalls       int

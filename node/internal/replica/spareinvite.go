@@ -30,7 +30,7 @@ type spareInvite struct {
 func (r *Room) KeepInvite(l invite.Link) {
 	r.calls.tryPost(func() {
 		if !r.joining.spare.isByUser {
-			r.joining.spare = spareInvite{link: l}
+			r.joining.setSpare(spareInvite{link: l})
 		}
 	})
 }
@@ -38,10 +38,24 @@ func (r *Room) KeepInvite(l invite.Link) {
 // SaveInvite stores a spare invite that the user has entered.
 func (r *Room) SaveInvite(ctx context.Context, l invite.Link) error {
 	return r.calls.do(ctx, func() error {
-		r.joining.spare = usersSpare(l)
+		r.joining.setSpare(usersSpare(l))
 		stored := fmt.Appendf(nil, "%d %s", r.Host.Now().UnixMilli(), l.String())
 		return r.Host.Store.Put(ctx, r.joining.spareSetting(), stored)
 	})
+}
+
+// EnteredInvite returns the spare invite that the user has entered, or nil once that invite is used or turns out not to be needed.
+func (r *Room) EnteredInvite() *invite.Link { return r.joining.entered.Load() }
+
+func (j *joining) setSpare(spare spareInvite) {
+	j.spare = spare
+	var entered *invite.Link
+	if spare.isByUser {
+		entered = &spare.link
+	}
+	if j.entered.Swap(entered) != entered {
+		j.Host.Notify(chat.Changes{Node: true})
+	}
 }
 
 func usersSpare(l invite.Link) spareInvite {
@@ -71,7 +85,7 @@ func (j *joining) loadSpare(ctx context.Context) error {
 	link, _, err := j.storedSpare(ctx)
 	if link != "" {
 		l, _ := invite.Parse(link, time.Time{}) // the link was checked before it was stored
-		j.spare = usersSpare(l)
+		j.setSpare(usersSpare(l))
 	}
 	return err
 }
@@ -91,12 +105,12 @@ func (j *joining) rejoinWithSpare() {
 	hasExpired := !l.Expires.IsZero() && j.Host.Now().After(l.Expires)
 	switch {
 	case hasExpired, j.state.core.Graph().CheckInvite(l.PublicKey(), self, self, 0) != dag.UnknownInvite:
-		j.spare = spareInvite{}
+		j.setSpare(spareInvite{})
 	case isOut:
 		if err := j.joinWith(l); err != nil {
 			j.Log.Warn("could not ask to come back", "err", err)
 		}
-		j.spare = spareInvite{}
+		j.setSpare(spareInvite{})
 	default:
 		j.askUnknownInviters()
 	}
