@@ -67,6 +67,7 @@ const (
 	WarnBehind      WarningKind = "behind"      // Members are connected but have lacked final messages for Time
 	WarnClock       WarningKind = "clock"       // the clock here is Time ahead of those of Members; negative: behind
 	WarnUnreachable WarningKind = "unreachable" // others rely on this node, and other networks cannot reach it
+	WarnRelayAway   WarningKind = "relay-away"  // the node is configured to use relays, and none of them answers
 	WarnOlder       WarningKind = "older"       // Members have an older version of the program
 	WarnName        WarningKind = "name"        // Members use the names of previously known people
 	WarnOwnName     WarningKind = "own-name"    // Members use the local user's name
@@ -189,6 +190,7 @@ var WarningKinds = []WarningKind{
 	WarnBehind,
 	WarnClock,
 	WarnUnreachable,
+	WarnRelayAway,
 	WarnOlder,
 	WarnNewer,
 	WarnName,

@@ -427,6 +427,7 @@ func (n *Node) loadRooms(ctx context.Context, metas []storage.Room) error {
 // once after Open.
 func (n *Node) Run(ctx context.Context) error {
 	n.reporter.Started = n.host.Now()
+	n.reporter.UsesRelay = len(n.relays) > 0
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	netCtx, stopNet := context.WithCancel(context.WithoutCancel(ctx))

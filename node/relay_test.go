@@ -52,3 +52,18 @@ func TestConfiguredRelaysAreRememberedUntilCleared(t *testing.T) {
 		wantCode(t, err, chat.CodeInvalid)
 	})
 }
+
+func TestRelayThatDoesNotAnswerIsReported(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		gone := start(t, loopback(t, "relay"))
+		gone.stop()
+		cfg := loopback(t, "n1")
+		cfg.UseRelay = []string{"/ip4/192.0.2.1/tcp/4001/p2p/" + gone.PeerID()}
+		n := start(t, cfg)
+		n.until("it warns", func() bool {
+			isAboutRelay := func(w chat.Warning) bool { return w.Kind == chat.WarnRelayAway }
+			return slices.ContainsFunc(must(n.Status(t.Context()))(t).Warnings, isAboutRelay)
+		})
+	})
+}

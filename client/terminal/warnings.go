@@ -18,7 +18,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnDisk, chat.WarnDiskLow, chat.WarnClock, chat.WarnTwin, chat.WarnCopied:
 		return computerWarning(w)
 	case chat.WarnOutOfReach, chat.WarnGuestOutOfReach, chat.WarnUnreachable, chat.WarnCertificate,
-		chat.WarnNoNetwork, chat.WarnFirewall:
+		chat.WarnNoNetwork, chat.WarnFirewall, chat.WarnRelayAway:
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
 		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain, chat.WarnInviteEnded,
@@ -115,6 +115,9 @@ func networkWarning(w chat.Warning) (message, hint string) {
 	case chat.WarnUnreachable:
 		return "This node is meant to help other nodes find each other, but cannot be reached from other networks.",
 			"Open the node's port in the firewall and the router, for TCP and UDP."
+	case chat.WarnRelayAway:
+		return "The relay of --use-relay does not answer, so new invites do not name it.",
+			"Check the relay and its address. The node keeps trying. Once the relay is back, make the invites again."
 	case chat.WarnCertificate:
 		return fmt.Sprintf("The node cannot get a certificate for --domain (cause: %s): %s", w.Cause, w.Detail), w.Hint
 	case chat.WarnNoNetwork:

@@ -32,6 +32,7 @@ type Reporter struct {
 	version   string // of the program
 	bootstrap bool   // others rely on reaching this node
 	Started   time.Time
+	UsesRelay bool // relays are configured
 
 	Stalls  Stalls
 	Outages Outages

@@ -21,6 +21,7 @@ import (
 const (
 	maxClockSkew   = 10 * time.Second   // clock skew between this node and a member
 	longLag        = 5 * time.Minute    // time for which a connected member lacks a final message
+	relayPatience  = 15 * time.Second   // uptime after which a relay should have answered
 	maxLagged      = 16                 // lagging members examined per room
 	nameWarningTTL = 7 * 24 * time.Hour // how long a warning about a copied name is shown
 	copyWarningTTL = 24 * time.Hour     // how long a warning about a copied data directory is shown
@@ -37,10 +38,21 @@ func (rp *Reporter) warnings(s *chat.Status) (all []chat.Warning) {
 	if rp.bootstrap && s.Outside == chat.OutsideNo {
 		all = append(all, chat.Warning{Kind: chat.WarnUnreachable})
 	}
+	if rp.lacksRelay() {
+		all = append(all, chat.Warning{Kind: chat.WarnRelayAway})
+	}
 	if rp.host.Since(rp.host.CopiedAt()) < copyWarningTTL {
 		all = append(all, chat.Warning{Kind: chat.WarnCopied})
 	}
 	return append(all, rp.peerWarnings()...)
+}
+
+// lacksRelay reports whether the node needs a configured relay, and has had the time to reach one in vain.
+func (rp *Reporter) lacksRelay() bool {
+	if !rp.UsesRelay || rp.host.Since(rp.Started) < relayPatience || rp.host.Net.Offline() || rp.host.Net.OpenToInternet() {
+		return false
+	}
+	return !slices.ContainsFunc(rp.host.Net.Addrs(), func(addr string) bool { return strings.Contains(addr, "/p2p-circuit") })
 }
 
 // roomWarnings returns the warnings about one room.
