@@ -24,4 +24,8 @@ type Keeping struct {
 	FileBytes   int64     // the quota for the files that it carries, in all rooms together
 	Reach       LinkReach // from where the members can reach it
 	Others      []string  // the titles of the other keepers
+	// SettlesLater means that Settles takes effect only once most of the current voters have been online together.
+	SettlesLater bool
+	// MailboxPort is the TCP and UDP port of the mailbox, with HoldsDirect.
+	MailboxPort int
 }

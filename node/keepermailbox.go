@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 	"sync/atomic"
 
 	"tertulia/chat"
@@ -68,7 +70,18 @@ func (n *Node) startKeeperMailbox(ctx context.Context) (*keeperMailbox, error) {
 	}
 }
 
-var listenPort = regexp.MustCompile(`/(tcp|udp)/\d+`)
+var listenPort = regexp.MustCompile(`/(tcp|udp)/(\d+)`)
+
+// listeningPortIn returns the port of the last multiaddr that is not relayed, or 0. The addresses at a router come first, and may have another port.
+func listeningPortIn(addrs []string) int {
+	for _, addr := range slices.Backward(addrs) {
+		if match := listenPort.FindStringSubmatch(addr); match != nil && !strings.Contains(addr, "/p2p-circuit") {
+			port, _ := strconv.Atoi(match[2]) // the match has only digits
+			return port
+		}
+	}
+	return 0
+}
 
 func (n *Node) keeperMailboxConfig() Config {
 	const maxNameRunes = 24 // of this node's id, so that the mailbox's id is not too long

@@ -81,13 +81,17 @@ func (n *Node) Keeping(ctx context.Context, ref string) (chat.Keeping, error) {
 		return chat.Keeping{}, err
 	}
 	v, self := r.View(), n.host.Device
-	_, holdsDirect := v.KeeperMailboxes()[self]
+	mailbox, holdsDirect := v.KeeperMailboxes()[self]
 	k := chat.Keeping{
 		On:          v.IsKeptHere(),
 		Settles:     slices.Contains(v.Settlers, self),
 		HoldsDirect: holdsDirect,
+		MailboxPort: listeningPortIn(mailbox.Node.Addrs),
 		Reach:       n.reporter.LinkReach(ctx, invite.Peer{Device: self, Addrs: n.host.Net.Addrs()}),
 	}
+	isUndesignated := func(voter ordering.Origin) bool { return !slices.Contains(v.Settlers, voter.Device) }
+	hasSeat := slices.Contains(v.Order.Voters, v.Origin)
+	k.SettlesLater = k.Settles && (!hasSeat || slices.ContainsFunc(slices.Concat(v.Order.Voters, v.Order.Outgoing), isUndesignated))
 	for _, d := range slices.SortedFunc(maps.Keys(v.Keepers), ordering.DeviceKey.Compare) {
 		if d != self && v.IsKeeper(d) {
 			k.Others = append(k.Others, v.ComputerOf(d))

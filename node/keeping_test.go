@@ -72,6 +72,21 @@ func TestKeeperHoldsADirectConversationBetweenMembersWhoNeverMeet(t *testing.T) 
 	})
 }
 
+func TestKeeperSaysThatItSettlesOnlyOnceItHasTheSeat(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana := all[0]
+		time.Sleep(time.Minute)
+		switchOff(all[1:]...)
+		if k := ana.keepsGoing(chat.KeepOptions{On: true, Settle: true}); !k.SettlesLater || k.MailboxPort == 0 {
+			t.Errorf("without the other voters, the keeping is %+v", k)
+		}
+		switchOn(all[1:]...)
+		ana.until("it settles", func() bool { return !must(ana.Keeping(t.Context(), lobby))(t).SettlesLater })
+	})
+}
+
 func TestTurningTheKeeperOffDeletesItsMailboxAndTakesItOutOfTheConversations(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

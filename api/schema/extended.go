@@ -70,24 +70,28 @@ func ChatLinkCandidate(c *pb.LinkCandidate) chat.LinkCandidate {
 // Keeping converts k to its message.
 func Keeping(k *chat.Keeping) *pb.Keeping {
 	return &pb.Keeping{
-		On:          k.On,
-		Settles:     k.Settles,
-		HoldsDirect: k.HoldsDirect,
-		FileBytes:   k.FileBytes,
-		Scope:       string(k.Reach.Scope),
-		Internet:    string(k.Reach.Internet),
-		Others:      k.Others,
+		On:           k.On,
+		Settles:      k.Settles,
+		HoldsDirect:  k.HoldsDirect,
+		FileBytes:    k.FileBytes,
+		Scope:        string(k.Reach.Scope),
+		Internet:     string(k.Reach.Internet),
+		Others:       k.Others,
+		SettlesLater: k.SettlesLater,
+		MailboxPort:  int32(k.MailboxPort),
 	}
 }
 
 // ChatKeeping is the inverse of [Keeping].
 func ChatKeeping(k *pb.Keeping) chat.Keeping {
 	return chat.Keeping{
-		On:          k.GetOn(),
-		Settles:     k.GetSettles(),
-		HoldsDirect: k.GetHoldsDirect(),
-		FileBytes:   k.GetFileBytes(),
-		Reach:       chat.LinkReach{Scope: chat.LinkScope(k.GetScope()), Internet: chat.InternetState(k.GetInternet())},
-		Others:      k.GetOthers(),
+		On:           k.GetOn(),
+		Settles:      k.GetSettles(),
+		HoldsDirect:  k.GetHoldsDirect(),
+		FileBytes:    k.GetFileBytes(),
+		Reach:        chat.LinkReach{Scope: chat.LinkScope(k.GetScope()), Internet: chat.InternetState(k.GetInternet())},
+		Others:       k.GetOthers(),
+		SettlesLater: k.GetSettlesLater(),
+		MailboxPort:  int(k.GetMailboxPort()),
 	}
 }

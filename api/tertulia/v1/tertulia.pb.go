@@ -10591,7 +10591,11 @@ type Keeping struct {
 	Scope    string `protobuf:"bytes,5,opt,name=scope,proto3" json:"scope,omitempty"`
 	Internet string `protobuf:"bytes,6,opt,name=internet,proto3" json:"internet,omitempty"`
 	// The titles of the other keepers.
-	Others        []string `protobuf:"bytes,7,rep,name=others,proto3" json:"others,omitempty"`
+	Others []string `protobuf:"bytes,7,rep,name=others,proto3" json:"others,omitempty"`
+	// settles takes effect only once most of the current voters have been online together.
+	SettlesLater bool `protobuf:"varint,8,opt,name=settles_later,json=settlesLater,proto3" json:"settles_later,omitempty"`
+	// The TCP and UDP port of the mailbox, with holds_direct.
+	MailboxPort   int32 `protobuf:"varint,9,opt,name=mailbox_port,json=mailboxPort,proto3" json:"mailbox_port,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10673,6 +10677,20 @@ func (x *Keeping) GetOthers() []string {
 		return x.Others
 	}
 	return nil
+}
+
+func (x *Keeping) GetSettlesLater() bool {
+	if x != nil {
+		return x.SettlesLater
+	}
+	return false
+}
+
+func (x *Keeping) GetMailboxPort() int32 {
+	if x != nil {
+		return x.MailboxPort
+	}
+	return 0
 }
 
 type DevicesRequest struct {
@@ -18440,7 +18458,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x11GetKeepingRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\"D\n" +
 	"\x12GetKeepingResponse\x12.\n" +
-	"\akeeping\x18\x01 \x01(\v2\x14.tertulia.v1.KeepingR\akeeping\"\xbf\x01\n" +
+	"\akeeping\x18\x01 \x01(\v2\x14.tertulia.v1.KeepingR\akeeping\"\x87\x02\n" +
 	"\aKeeping\x12\x0e\n" +
 	"\x02on\x18\x01 \x01(\bR\x02on\x12\x18\n" +
 	"\asettles\x18\x02 \x01(\bR\asettles\x12!\n" +
@@ -18449,7 +18467,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"file_bytes\x18\x04 \x01(\x03R\tfileBytes\x12\x14\n" +
 	"\x05scope\x18\x05 \x01(\tR\x05scope\x12\x1a\n" +
 	"\binternet\x18\x06 \x01(\tR\binternet\x12\x16\n" +
-	"\x06others\x18\a \x03(\tR\x06others\"\x10\n" +
+	"\x06others\x18\a \x03(\tR\x06others\x12#\n" +
+	"\rsettles_later\x18\b \x01(\bR\fsettlesLater\x12!\n" +
+	"\fmailbox_port\x18\t \x01(\x05R\vmailboxPort\"\x10\n" +
 	"\x0eDevicesRequest\"@\n" +
 	"\x0fDevicesResponse\x12-\n" +
 	"\adevices\x18\x01 \x03(\v2\x13.tertulia.v1.DeviceR\adevices\"-\n" +

@@ -38,13 +38,15 @@ those messages; their senders still have them.`,
 		}
 		if flags.json {
 			return jsonline.Write(env.Out, map[string]any{
-				"room_id":      room,
-				"on":           k.On,
-				"settles":      k.Settles,
-				"holds_direct": k.HoldsDirect,
-				"file_bytes":   k.FileBytes,
-				"reach":        k.Reach.Scope,
-				"others":       append([]string{}, k.Others...),
+				"room_id":       room,
+				"on":            k.On,
+				"settles":       k.Settles,
+				"settles_later": k.SettlesLater,
+				"holds_direct":  k.HoldsDirect,
+				"mailbox_port":  k.MailboxPort,
+				"file_bytes":    k.FileBytes,
+				"reach":         k.Reach.Scope,
+				"others":        append([]string{}, k.Others...),
 			})
 		}
 		for _, line := range words.Keeping(&k) {

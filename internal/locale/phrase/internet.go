@@ -11,7 +11,7 @@ const (
 
 // From where an invite or a link code works.
 const (
-	WorksAnywhere     = "It works from anywhere."
+	WorksAnywhere     = "It works from anywhere, unless a firewall is in the way."
 	WorksBySearch     = "It works from most other networks too, if the other side also turns on “Find people over the internet”."
 	WorksChecking     = "It should work from other networks too, if the other side also turns on “Find people over the internet”. That is still being checked."
 	WorksHere         = "It works only on this network."

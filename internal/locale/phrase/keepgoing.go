@@ -9,6 +9,8 @@ const (
 	KeepNoAutostart      = "Tertulia could not be set to start when you log in. Start it yourself after each restart."
 	KeepSettle           = "Also confirm the order of messages here"
 	KeepSettles          = "It confirms the order of messages."
+	KeepSettlesLater     = "It will confirm the order of messages once most of the computers that do so now have been online together."
+	KeepDirectPort       = "If this computer has a firewall, allow port {{.Port}} for them."
 	KeepFiles            = "It keeps the newest files, up to {{.Size}} for all conversations together."
 	KeepNoFiles          = "It keeps no files for others, because your storage settings forbid that."
 	KeepDirect           = "It also holds the direct messages between members until they are fetched. It cannot read them, but sees who writes to whom."

@@ -378,7 +378,7 @@ const (
 	InfoHash           = "Hash of the order"
 	Yes                = "yes"
 
-	WaitNobody     = "Nobody else is online. Keep Tertulia open, and your messages are delivered as soon as somebody is."
+	WaitNobody     = "Nobody else is connected. Keep Tertulia open, and your messages are delivered as soon as somebody is."
 	WaitOther      = "{{.Name}} is not online. Keep Tertulia open, and your messages are delivered as soon as {{.Name}} is back."
 	WaitAcceptFile = "{{.Name}} has not accepted yet. Your file is downloaded after that, while Tertulia is open here."
 	WaitStranger   = "You no longer share a conversation with {{.Name}}, so your last message may never arrive."
@@ -428,7 +428,7 @@ const (
 	WaitOlder      = "The others have an older Tertulia. They need to update it."
 	WaitArchive    = "This history was imported. You can read it, but nobody can write here."
 	WaitDisk       = "The disk is full. Free some space, then join again."
-	Nobody         = "Nobody else is online."
+	Nobody         = "Nobody else is connected."
 	LastName       = "{{.Names}} and {{.Last}}"
 	EitherName     = "{{.Names}} or {{.Last}}"
 	MoreNames      = "{{.Names}} and {{.Count}} more"

@@ -8,5 +8,5 @@ const (
 	InfoNobody     = "nobody yet, as far as this computer knows"
 	NoNetworkOpen  = "Keep Tertulia open. Your messages are sent when the network is back."
 	LastChangeNone = "Nobody has your last change yet."
-	WaitChange     = "Nobody else is online. Keep Tertulia open, and the others learn of your last change as soon as somebody is."
+	WaitChange     = "Nobody else is connected. Keep Tertulia open, and the others learn of your last change as soon as somebody is."
 )

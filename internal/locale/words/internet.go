@@ -27,7 +27,7 @@ func LinkReach(r chat.LinkReach) (message, hint string) {
 	const local = "It works only on this network."
 	switch r.Scope {
 	case chat.ScopeAnywhere:
-		return "It works from anywhere.", ""
+		return "It works from anywhere, unless a firewall is in the way.", ""
 	case chat.ScopeSearch:
 		if r.Internet == chat.InternetStarting {
 			return "It works on this network. Tertulia is still checking whether it works from other networks.",

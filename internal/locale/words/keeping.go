@@ -12,7 +12,8 @@ func Keeping(k *chat.Keeping) (lines []string) {
 	if k.On {
 		direct := "It does not hold the direct messages between members. That needs an administrator, or a computer that settles the order."
 		if k.HoldsDirect {
-			direct = "It holds the direct messages between members, and cannot read them."
+			direct = "It holds the direct messages between members, and cannot read them. " +
+				fmt.Sprintf("They arrive at a second port, %d (TCP and UDP), which a firewall must allow too.", k.MailboxPort)
 		}
 		lines = []string{
 			"This computer keeps the group going.",
@@ -21,7 +22,10 @@ func Keeping(k *chat.Keeping) (lines []string) {
 			direct,
 		}
 	}
-	if k.Settles {
+	switch {
+	case k.SettlesLater:
+		lines = append(lines, "It will settle the order once most of the current voters have been online together.")
+	case k.Settles:
 		lines = append(lines, "It settles the order.")
 	}
 	if len(k.Others) > 0 {

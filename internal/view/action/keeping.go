@@ -2,6 +2,8 @@ package action
 
 import (
 	"context"
+	"strconv"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/capability"
@@ -63,38 +65,53 @@ func (s Set) keepingForm(node capability.Extended, room string, k *chat.Keeping,
 		}
 		state := s.keepingState(node, room, &now, isAdmin)
 		if s.StartAtLogin != nil && s.StartAtLogin() != nil {
-			state.Notes = append(state.Notes, s.Lang.Tr(phrase.KeepNoAutostart))
+			state.Text += "\n" + s.Lang.Tr(phrase.KeepNoAutostart)
 		}
 		return Result{Dialog: state}, nil
 	})
 	return d
 }
 
-// keepingState returns the dialog that says what a keeper does, and turns the switch off.
-func (s Set) keepingState(node capability.Extended, room string, k *chat.Keeping, isAdmin bool) *Dialog {
-	d := &Dialog{Title: s.Lang.Tr(phrase.KeepGoing), Text: roomtext.OwnReachText(s.Lang, k.Reach), Live: true}
+// keepingLines says what a keeper does.
+func (s Set) keepingLines(k *chat.Keeping, isAdmin bool) []string {
 	files := s.Lang.Tr(phrase.KeepFiles, locale.Args{"Size": s.Lang.FileSize(k.FileBytes)})
 	if k.FileBytes == 0 {
 		files = s.Lang.Tr(phrase.KeepNoFiles)
 	}
-	direct := phrase.KeepNoDirect
+	direct := s.Lang.Tr(phrase.KeepNoDirect)
 	switch {
 	case k.HoldsDirect:
-		direct = phrase.KeepDirect
+		direct = s.Lang.Tr(phrase.KeepDirect) + " " + s.Lang.Tr(phrase.KeepDirectPort, locale.Args{"Port": strconv.Itoa(k.MailboxPort)})
 	case isAdmin || k.Settles:
-		direct = phrase.KeepDirectLater
+		direct = s.Lang.Tr(phrase.KeepDirectLater)
 	}
-	d.Notes = []string{files, s.Lang.Tr(direct)}
-	if k.Settles {
-		d.Notes = append(d.Notes, s.Lang.Tr(phrase.KeepSettles))
+	lines := []string{roomtext.OwnReachText(s.Lang, k.Reach), files, direct}
+	switch {
+	case k.SettlesLater:
+		lines = append(lines, s.Lang.Tr(phrase.KeepSettlesLater))
+	case k.Settles:
+		lines = append(lines, s.Lang.Tr(phrase.KeepSettles))
 	}
-	d.Notes = append(d.Notes, s.otherKeepers(k)...)
+	return append(lines, s.otherKeepers(k)...)
+}
+
+// keepingState returns the dialog that says what a keeper does, and turns the switch off.
+func (s Set) keepingState(node capability.Extended, room string, k *chat.Keeping, isAdmin bool) *Dialog {
+	d := &Dialog{Title: s.Lang.Tr(phrase.KeepGoing), Text: strings.Join(s.keepingLines(k, isAdmin), "\n")}
+	if isAdmin && !k.Settles {
+		settle := func(ctx context.Context) error {
+			_, err := node.KeepGoing(ctx, chat.KeepOptions{Room: room, On: true, Settle: true})
+			return err
+		}
+		question := &Dialog{Title: s.Lang.Tr(phrase.KeepSettle), Text: s.Lang.Tr(phrase.SettleCost), Submit: s.submit(phrase.InternetYes, effect(settle))}
+		d.Items = append(d.Items, Action{ID: "settle", Label: s.Lang.Tr(phrase.KeepSettle), Icon: IconTick, Dialog: question})
+	}
 	turnOff := func(ctx context.Context) error {
 		_, err := node.KeepGoing(ctx, chat.KeepOptions{Room: room})
 		return err
 	}
 	question := s.confirm(s.Lang.Tr(phrase.KeepGoing), s.Lang.Tr(phrase.KeepOffAbout), phrase.KeepOff, turnOff)
-	d.Items = []Action{{ID: "off", Label: s.Lang.Tr(phrase.KeepOff), Icon: IconBlock, Dialog: question}}
+	d.Items = append(d.Items, Action{ID: "off", Label: s.Lang.Tr(phrase.KeepOff), Icon: IconBlock, Dialog: question})
 	return d
 }
 

@@ -3,7 +3,7 @@ package action
 import (
 	"context"
 	"errors"
-	"slices"
+	"strings"
 	"testing"
 
 	"tertulia/chat"
@@ -46,7 +46,7 @@ func TestOneSwitchTurnsOnTheSearchTheVoteAndTheStartAtLogin(t *testing.T) {
 	if node.options != (chat.KeepOptions{Room: "a", On: true, Settle: true}) || starts != 1 {
 		t.Errorf("the options are %+v, after %d calls of StartAtLogin", node.options, starts)
 	}
-	if state.Text != phrase.ReachedBySearch || !slices.Contains(state.Notes, phrase.KeepNoAutostart) {
+	if !strings.HasPrefix(state.Text, phrase.ReachedBySearch) || !strings.HasSuffix(state.Text, phrase.KeepNoAutostart) {
 		t.Errorf("the dialog is %+v", state)
 	}
 	r.follow(r.KeepGoing(r.room()), nil, "off", "submit")

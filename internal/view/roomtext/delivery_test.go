@@ -16,7 +16,7 @@ func TestUndeliveredStateAndBannerForEachRoomSituation(t *testing.T) {
 		details     string
 		banner      string
 	}{
-		{"a group", func(*chat.View, *chat.Room) {}, true, "Nobody else is online. Keep Tertulia open", ""},
+		{"a group", func(*chat.View, *chat.Room) {}, true, "Nobody else is connected. Keep Tertulia open", ""},
 		{"a direct conversation", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason = chat.Direct, "" }, true, "Bob is not online. Keep Tertulia open", ""},
 		{"on its way to one person", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason, r.Online = chat.Direct, "", 2 }, true, "", ""},
 		{"a request", func(_ *chat.View, r *chat.Room) {
@@ -32,10 +32,10 @@ func TestUndeliveredStateAndBannerForEachRoomSituation(t *testing.T) {
 		}, true, "", "with Tertulia open"},
 		{"a file that nobody is online to fetch", func(v *chat.View, r *chat.Room) {
 			r.Last.Received, r.UndeliveredFiles, v.Warnings = 2, 1, []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a"}}
-		}, true, "Nobody else is online", ""},
-		{"the search is off", func(v *chat.View, _ *chat.Room) { v.Internet = chat.InternetOff }, true, "Nobody else is online", ""},
-		{"the network blocks the search", func(v *chat.View, _ *chat.Room) { v.Internet = chat.InternetBlocked }, true, "Nobody else is online", "This network blocks"},
-		{"a file before a delivered text", func(_ *chat.View, r *chat.Room) { r.Last.Received, r.UndeliveredFiles = 2, 1 }, true, "Nobody else is online", ""},
+		}, true, "Nobody else is connected", ""},
+		{"the search is off", func(v *chat.View, _ *chat.Room) { v.Internet = chat.InternetOff }, true, "Nobody else is connected", ""},
+		{"the network blocks the search", func(v *chat.View, _ *chat.Room) { v.Internet = chat.InternetBlocked }, true, "Nobody else is connected", "This network blocks"},
+		{"a file before a delivered text", func(_ *chat.View, r *chat.Room) { r.Last.Received, r.UndeliveredFiles = 2, 1 }, true, "Nobody else is connected", ""},
 		{"a file at a linked device", func(_ *chat.View, r *chat.Room) { r.Last.File = &chat.File{State: chat.FileElsewhere} }, false, "", ""},
 		{"a phone wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "here", State: chat.Tentative} }, true, "", ""},
 		{"another member wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "there", State: chat.Tentative} }, false, "", ""},

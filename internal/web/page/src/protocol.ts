@@ -883,7 +883,7 @@ export interface RollEntry {
 }
 
 /** Icon names a picture that each front end draws in its own style. */
-export type Icon = "plus" | "archive" | "bell" | "block" | "clock" | "computer" | "down" | "edit" | "forward" | "mailbox" | "people" | "phone" | "link" | "pin" | "file" | "save" | "shield" | "tick" | "trash" | "up" | "poll" | "send";
+export type Icon = "plus" | "archive" | "bell" | "block" | "clock" | "computer" | "down" | "edit" | "forward" | "mailbox" | "people" | "phone" | "link" | "pin" | "file" | "save" | "shield" | "file" | "tick" | "trash" | "up" | "poll" | "send";
 
 /** Room is an entry in the list of conversations. */
 export interface Room {
