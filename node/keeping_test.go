@@ -3,6 +3,7 @@ package node
 import (
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -185,4 +186,42 @@ func TestKeeperFetchesFilesThatAreTooOldToBeCarriedOtherwise(t *testing.T) {
 		time.Sleep(handOverTime)
 		ben.wantCarried(1)
 	})
+}
+
+func TestRequestThatWaitsAtTheKeeperArrivesAlthoughItsRecipientHasWrittenToo(t *testing.T) {
+	t.Parallel()
+	for hasLowerID := false; !hasLowerID; { // the room with the higher id always gives way
+		inVirtualTime(t, func(t *testing.T) {
+			ana, bob, cid := familyWithKeeper(t)
+			switchOff(ana)
+			var unsent string
+			bob.workAlone(func() { unsent, _ = bob.writeTo("Cid", "from Bob") })
+			switchOn(ana)
+			cid.workAlone(func() {
+				mailed, _ := cid.writeTo("Bob", "from Cid")
+				hasLowerID = unsent < mailed
+				cid.until("the keeper has the message", func() bool { return cid.directWith("Bob").Last.Mailed })
+			})
+
+			for _, visit := range []struct {
+				*rig
+				other string
+			}{{bob, "Cid"}, {cid, "Bob"}} {
+				visit.workAlone(func() {
+					time.Sleep(meetingTime)
+					page := must(visit.Page(t.Context(), chat.PageQuery{Room: visit.directWith(visit.other).ID}))(t)
+					written := slices.DeleteFunc(page.Messages, func(m chat.Message) bool { return !strings.HasPrefix(m.Text, "from ") })
+					if len(written) != 2 {
+						t.Errorf("%s has %d of the two messages", visit.NodeID(), len(written))
+					}
+					if rooms := visit.listed(); rooms != 2 {
+						t.Errorf("%s lists %d rooms", visit.NodeID(), rooms)
+					}
+				})
+			}
+		})
+		if t.Failed() {
+			return
+		}
+	}
 }

@@ -246,7 +246,7 @@ func (ds *Conversations) consider(
 		return false
 	}
 	l.Name = cmp.Or(homes[d], naming.Shown(g.NodeName, "?"))
-	return ds.take(ctx, run, g, l, req)
+	return ds.take(ctx, run, g, l, req, viaMailbox)
 }
 
 // takeOwn starts joining a room that a linked device created, unless the person has left or deleted the room.
@@ -260,19 +260,22 @@ func (ds *Conversations) takeOwn(ctx context.Context, genesis ordering.Run, g or
 }
 
 // take starts joining the room of a verified request. It returns false if the request is refused or exceeds a
-// limit. An established room wins over a crossing request, and an accepted one over the refusal of an earlier request.
+// limit. An established room wins over a crossing request, and an accepted one over the refusal of an earlier request. A request
+// that waits at a mailbox wins over one that has not reached a mailbox, because its sender may stay away for long.
 func (ds *Conversations) take(
 	ctx context.Context,
 	genesis ordering.Run,
 	g ordering.Genesis,
 	l invite.Link,
 	req wire.DirectRequest,
+	viaMailbox bool,
 ) bool {
 	ds.rooms.Entering.Lock()
 	defer ds.rooms.Entering.Unlock()
 	own := ds.Between(g.Pair.To, g.Pair.From)
 	crossed := own != nil && own.View().Room.Waiting.Reason == chat.WaitConsent // each person sent the other a request
-	if crossed && !req.Established && bytes.Compare(own.ID[:], l.Room[:]) < 0 { // the room with the lower ID wins
+	isAhead := req.Established || crossed && viaMailbox && len(own.View().Mailboxes) == 0
+	if crossed && !isAhead && bytes.Compare(own.ID[:], l.Room[:]) < 0 { // the room with the lower ID wins
 		return false
 	}
 	// A device takes a request that a linked device has refused, because it may have to write a Leave entry.

@@ -2,8 +2,10 @@ package mailing
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/clientid"
@@ -91,11 +93,21 @@ func (o *round) forKeeper() *Client {
 	return &by
 }
 
+// crossingTime is how long a new connection to a keeper's mailbox must have lasted before a request is sent there. Meanwhile
+// the mailbox passes on a request of the other person, which then replaces this one.
+const crossingTime = 2 * time.Second
+
+var errMayCross = errors.New("mailing: the mailbox may have a request of the other person")
+
 // useKeeper adds a keeper's mailbox to a room, unless one of the two people has removed it.
 func (o *round) useKeeper(ctx context.Context, r *replica.Room, l invite.Mailbox) error {
 	state, err := o.client.host.Store.Get(ctx, mailedByKey(r, l.Node.Device))
 	if err != nil || hasHad(r.View(), l.Node.Device) && string(state) != keeperEnded {
 		return err
+	}
+	isRequest := r.View().Room.Waiting.Reason == chat.WaitConsent
+	if isRequest && o.client.host.Connections.Age(l.Node.Device) < crossingTime {
+		return errMayCross
 	}
 	ask := func(genesis []byte) error { return o.client.askToKeep(ctx, r, l, genesis) }
 	if err := o.mail(ctx, o.forKeeper(), r, l, ask); err != nil {
