@@ -202,10 +202,11 @@ func (n *Node) devicesToLeaveBehind(ctx context.Context, r *replica.Room, names 
 // prepareSuccessor gives a new room the members and the settings of old.
 func (n *Node) prepareSuccessor(ctx context.Context, old, successor *replica.Room, offer *roomview.Offer, legacy *roomview.Legacy) error {
 	v := old.View()
-	if err := n.admitInAdvance(ctx, v, successor, offer); err != nil {
+	barred := devicesToBar(offer, legacy)
+	if err := n.admitInAdvance(ctx, v, successor, slices.Concat(offer.Kept, barred)); err != nil {
 		return err
 	}
-	for _, d := range n.decisionsToRepeat(v, offer, legacy) {
+	for _, d := range n.decisionsToRepeat(v, offer, legacy, barred) {
 		entry, err := successor.AdminEntry(ctx, d, 0, nil)
 		if err == nil {
 			err = successor.WriteAndWait(ctx, entry)
@@ -239,12 +240,22 @@ func (n *Node) prepareSuccessor(ctx context.Context, old, successor *replica.Roo
 	return n.SetTimer(ctx, id, legacy.Timer)
 }
 
-// admitInAdvance admits all devices of an offer to the successor, by an invite whose secret is discarded. The devices that
-// are left behind are admitted only in order to be removed. A later invite then does not let them in, and nor does a linked
-// device.
-func (n *Node) admitInAdvance(ctx context.Context, old *roomview.View, successor *replica.Room, offer *roomview.Offer) error {
-	isSelf := func(d ordering.DeviceKey) bool { return d == n.host.Device }
-	devices := slices.DeleteFunc(slices.Concat(offer.Kept, offer.Without), isSelf)
+// devicesToBar returns the devices that an offer leaves behind, and those that an administrator had removed, as far as a room has
+// space for them. A successor admits them only in order to remove them. Only an administrator's invite can then let them in.
+func devicesToBar(offer *roomview.Offer, legacy *roomview.Legacy) []ordering.DeviceKey {
+	barred := slices.Clone(offer.Without)
+	for _, m := range slices.Backward(legacy.Members) {
+		hasSpace := len(offer.Kept)+len(barred) < ordering.MaxMembers
+		if hasSpace && legacy.HasRemoved(m.Device) && !slices.Contains(barred, m.Device) {
+			barred = append(barred, m.Device)
+		}
+	}
+	return barred
+}
+
+// admitInAdvance admits members and former members of old to the successor, by an invite whose secret is discarded.
+func (n *Node) admitInAdvance(ctx context.Context, old *roomview.View, successor *replica.Room, devices []ordering.DeviceKey) error {
+	devices = slices.DeleteFunc(devices, func(d ordering.DeviceKey) bool { return d == n.host.Device })
 	if len(devices) == 0 {
 		return nil
 	}
@@ -265,8 +276,13 @@ func (n *Node) admitInAdvance(ctx context.Context, old *roomview.View, successor
 }
 
 // decisionsToRepeat returns the decisions about devices that make a successor like the room of v.
-func (n *Node) decisionsToRepeat(v *roomview.View, offer *roomview.Offer, legacy *roomview.Legacy) (decisions []ordering.Decision) {
-	for _, d := range offer.Without {
+func (n *Node) decisionsToRepeat(
+	v *roomview.View,
+	offer *roomview.Offer,
+	legacy *roomview.Legacy,
+	barred []ordering.DeviceKey,
+) (decisions []ordering.Decision) {
+	for _, d := range barred {
 		decisions = append(decisions, ordering.Decision{Deed: ordering.Expel, Device: d, Name: v.ComputerOf(d)})
 	}
 	bySeniority := slices.SortedStableFunc(slices.Values(legacy.Members), func(a, b dag.Member) int { return a.Admin - b.Admin })

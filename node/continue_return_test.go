@@ -134,3 +134,38 @@ func TestLinkedDeviceDoesNotFollowAWithdrawnOffer(t *testing.T) {
 		}
 	})
 }
+
+func TestMemberWhoWasRemovedBeforeTheOfferNeedsAnAdministratorsInviteToTheSuccessor(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		ana.expel(cid)
+		time.Sleep(meetingTime)
+		successor := ana.continues()
+		bob.follows()
+		time.Sleep(meetingTime)
+		must(cid.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t)
+		time.Sleep(time.Minute)
+		if cid.isInside(successor.ID) {
+			t.Fatal("an ordinary member's invite has admitted him")
+		}
+		must(cid.JoinRoom(t.Context(), ana.invite(chat.InviteOptions{})))(t)
+		cid.untilState(successor.ID, chat.Joined)
+	})
+}
+
+func TestMemberWhoWasRemovedWhileAwayLearnsOfThatAfterTheRoomIsContinued(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		switchOff(cid)
+		ana.expel(cid)
+		ana.continues()
+		bob.follows()
+		time.Sleep(meetingTime)
+		switchOn(cid)
+		cid.until("he knows of his removal", func() bool { return cid.state(lobby).Waiting.Reason == chat.WaitRemoved })
+	})
+}
