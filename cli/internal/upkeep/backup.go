@@ -226,7 +226,7 @@ start a node with the old data directory again.`,
 			"Members who were removed after the backup still count as members here, "+
 				"until this node syncs with an up-to-date member.",
 			"Ask for a new invite to each group that you joined or created after the backup. "+
-				"Notes that you started after the backup are not restored.")
+				"Notes that you started after the backup are not restored. Block again whoever you have blocked since.")
 		if place, err := datakey.Where(dir); err == nil && place == datakey.Passphrase {
 			fmt.Fprintln(env.Out, "The restored data has the same passphrase as the original data.")
 		}
