@@ -71,7 +71,13 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 	if _, err := n.Send(ctx, chat.Draft{Room: old.ID.String(), Username: name, Text: notice + "\n" + link}); err != nil {
 		old.Log.Warn("could not announce the successor to members with earlier versions", "err", err)
 	}
-	return n.link(ctx, old, successor)
+	if _, err := n.link(ctx, old, successor); err != nil {
+		return chat.Room{}, err
+	}
+	if err := n.copyRoll(ctx, old.ID.String(), created.ID); err != nil { // the roll ignores a finder's changes only now
+		return chat.Room{}, err
+	}
+	return n.history.RoomOf(ctx, successor)
 }
 
 // withdrawOffer takes back this device's offer in old, and deletes the message that announced it.
@@ -231,10 +237,7 @@ func (n *Node) prepareSuccessor(ctx context.Context, old, successor *replica.Roo
 			return err
 		}
 	}
-	if err := n.phones.RepeatDecisions(ctx, v, successor); err != nil {
-		return err
-	}
-	if err := n.copyRoll(ctx, old.ID.String(), id); err != nil || legacy.Timer == 0 {
+	if err := n.phones.RepeatDecisions(ctx, v, successor); err != nil || legacy.Timer == 0 {
 		return err
 	}
 	return n.SetTimer(ctx, id, legacy.Timer)

@@ -345,3 +345,25 @@ func TestTimeOfALossMustBePastAndNeedsAComputer(t *testing.T) {
 		}
 	})
 }
+
+func TestSuccessorHasTheRollWithoutTheFindersChanges(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		roll := ana.openCard(rollOf("Plot 1", "Plot 2"))
+		time.Sleep(meetingTime)
+		lost := time.Now()
+		time.Sleep(time.Second)
+		ana.moves(roll, chat.Move{Do: chat.DoStrike, Item: "Plot 2"})
+		ana.openCard(rollOf("The finder"))
+		time.Sleep(meetingTime)
+		bob.card(roll)
+		switchOff(ana)
+		bob.continuesSince(lost, "Ana")
+		rolls := bob.cardsOf(chat.CardQuery{Roll: true, Names: true})
+		if len(rolls) != 1 || len(rolls[0].Roll.Entries) != 2 {
+			t.Errorf("the rolls are %+v", rolls)
+		}
+	})
+}
