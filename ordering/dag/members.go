@@ -73,6 +73,16 @@ func (g *Graph) LastAdmissions(d ordering.DeviceKey, limit int) []ordering.Ref {
 	return g.Admissions(d, limit)
 }
 
+// AdmissionsUntilRemoval is like [Graph.Admissions]. For a device that was removed, it returns the chain that proved its
+// membership until then.
+func (g *Graph) AdmissionsUntilRemoval(d ordering.DeviceKey, limit int) []ordering.Ref {
+	m := &g.members
+	if removals, isOut := m.removals(m.all, d); isOut {
+		return m.admissions(m.list[removals[0]].past, d, limit)
+	}
+	return g.Admissions(d, limit)
+}
+
 // NewestAdmission returns the effective entry with the highest timestamp that has admitted d, also if d has gone since. For
 // the creator, that may be the genesis. The result is zero for an unknown device.
 func (g *Graph) NewestAdmission(d ordering.DeviceKey) ordering.Ref {

@@ -30,7 +30,10 @@ func (f *Follower) passOfferOn(old, successor *replica.Room) {
 		f.informed[at] = peer.Session
 		f.host.Go(func(ctx context.Context) {
 			var introduction []ordering.Run
-			if IsCutOff(ctx, f.rooms, old, d) {
+			switch {
+			case IsCutOff(ctx, f.rooms, old, f.host.Device):
+				introduction = old.IntroductionUntilRemoval(ctx)
+			case IsCutOff(ctx, f.rooms, old, d):
 				_, introduction = old.Introduction(ctx)
 			}
 			if _, err := f.host.Net.Mail(ctx, d, replica.OfferRequest(old.ID, offer, introduction...)); err != nil {

@@ -31,6 +31,19 @@ func (r *Room) WasRemovedByLeftBehind(ctx context.Context, d ordering.DeviceKey)
 	return r.View().WasLeftBehind(remover)
 }
 
+// IntroductionUntilRemoval returns the Admit entries that proved this device's membership until it was removed.
+func (r *Room) IntroductionUntilRemoval(ctx context.Context) []ordering.Run {
+	runs, _ := ask(ctx, r.calls, func() (runs []ordering.Run) { // none while the room is stopping
+		for _, at := range r.core.Graph().AdmissionsUntilRemoval(r.Host.Device, maxIntroduction) {
+			if run, found := r.strangers.readEntry(at); found {
+				runs = append(runs, run)
+			}
+		}
+		return runs
+	})
+	return runs
+}
+
 // FetchFromFollower fetches the entries that a follower has and this device lacks, and then their room keys.
 func (r *Room) FetchFromFollower(ctx context.Context, d ordering.DeviceKey) error {
 	var asked ordering.Vector
