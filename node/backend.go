@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/node/devicebook"
 	"tertulia/node/internal/registry"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -27,6 +28,8 @@ func (b backend) Open(ctx context.Context, w *storage.Write) (chat.Room, error) 
 }
 
 func (b backend) IsLinked(d ordering.DeviceKey) bool { return b.devices.Has(d) }
+
+func (b backend) Linked() []devicebook.Device { return b.devices.Book().Linked() }
 
 func (b backend) MarkVerified(ctx context.Context, p ordering.PersonKey, verified bool) error {
 	return b.markVerified(ctx, p, verified)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 )
 
 // These tests are about computers that an offer has left out, and that are invited to the successor after all.
@@ -167,5 +168,55 @@ func TestMemberWhoWasRemovedWhileAwayLearnsOfThatAfterTheRoomIsContinued(t *test
 		time.Sleep(meetingTime)
 		switchOn(cid)
 		cid.until("he knows of his removal", func() bool { return cid.state(lobby).Waiting.Reason == chat.WaitRemoved })
+	})
+}
+
+func TestComputerThatHasTurnedUpDoesNotBringAlongADeviceThatItsFinderHasLinked(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		lost := time.Now()
+		time.Sleep(time.Second)
+		finders := ana.linkNew("finders")
+		time.Sleep(meetingTime)
+		successor := bob.continuesSince(lost, ana.PeerID())
+		time.Sleep(meetingTime)
+		switchOff(finders)
+		ana.returnsByInviteOf(bob)
+		time.Sleep(time.Minute)
+		switchOn(finders)
+		time.Sleep(time.Minute)
+		if finders.isInside(successor.ID) || bob.replicaOf(lobby).View().Member[finders.device()] {
+			t.Error("the finder's device is in the successor")
+		}
+		bob.untilWarned(chat.WarnLeftOutGuests)
+	})
+}
+
+func TestAbsentMemberGetsTheOfferFromAnUnknownComputerThatTheFinderHasRemoved(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid", "Dee")
+		ana, bob, cid, dee := all[0], all[1], all[2], all[3]
+		switchOff(dee)
+		laptop := cid.linkNew("laptop")
+		time.Sleep(meetingTime)
+		laptop.succeeds(laptop.RemoveDevice(t.Context(), cid.NodeID()))
+		time.Sleep(meetingTime)
+		switchOff(cid)
+		lost := time.Now()
+		time.Sleep(time.Second)
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		time.Sleep(meetingTime)
+		bob.continuesSince(lost, "Ana")
+		laptop.follows()
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		switchOn(dee)
+		dee.host.Net.Meet(host.AddrsOf(laptop.invite(chat.InviteOptions{})))
+		dee.follows()
+		dee.tell("here I am")
+		laptop.withText("here I am")
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"errors"
 
 	"tertulia/chat"
+	"tertulia/node/devicebook"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
@@ -26,6 +27,7 @@ type node interface {
 	// Open persists a new room and starts it. The caller must hold the registry's Entering mutex.
 	Open(context.Context, *storage.Write) (chat.Room, error)
 	IsLinked(ordering.DeviceKey) bool
+	Linked() []devicebook.Device
 	RemoveDevice(ctx context.Context, peerID string) error
 }
 

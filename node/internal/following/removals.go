@@ -5,8 +5,10 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"math"
 	"slices"
 
+	"tertulia/node/devicebook"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -34,35 +36,38 @@ func (f *Follower) updateBars(ctx context.Context, old, successor *replica.Room)
 }
 
 // unlinkLost removes the user's own devices that are left behind, and their guests. They would otherwise learn of the successor, and
-// link more devices that join it. A device stays if somebody else has invited it to the successor. If that device was left behind, it
-// has turned up again, and may have linked the guests for its owner, so these stay too.
+// link more devices that join it. A device stays if somebody else has invited it to the successor, and so do the devices that it has
+// linked since. A device that was itself left out removes none, because it cannot tell the owner's devices from a finder's.
 func (f *Follower) unlinkLost(ctx context.Context, old, successor *replica.Room) (errs error) {
 	v := old.View()
-	var lost, guests []ordering.DeviceKey
-	hasTurnedUp := isNamedAsLost(v, f.host.Device)
-	for _, m := range v.Members {
-		d := m.Device
-		isNamed := isNamedAsLost(v, d)
-		if d == f.host.Device || !f.node.IsLinked(d) || !isNamed && !v.IsLeftOutAsGuest(d) {
+	isLeftOut := func(d ordering.DeviceKey) bool { return isNamedAsLost(v, d) || v.IsLeftOutAsGuest(d) }
+	if isLeftOut(f.host.Device) {
+		return nil
+	}
+	var lost []devicebook.Device
+	returnedMS := int64(math.MaxInt64) // when a lost device first wrote in the successor
+	for _, linked := range f.node.Linked() {
+		if !isLeftOut(linked.Key) {
 			continue
 		}
-		isInvited, err := f.isInvitedByOthers(ctx, successor, d)
-		switch {
-		case err != nil:
+		isInvited, err := f.isInvitedByOthers(ctx, successor, linked.Key)
+		if err != nil {
 			return err
-		case isInvited:
-			hasTurnedUp = hasTurnedUp || isNamed
-		case isNamed:
-			lost = append(lost, d)
-		default:
-			guests = append(guests, d)
 		}
+		if !isInvited {
+			lost = append(lost, linked)
+			continue
+		}
+		firstMS, err := firstWritten(ctx, successor, linked.Key)
+		if err != nil {
+			return err
+		}
+		returnedMS = min(returnedMS, cmp.Or(firstMS, returnedMS))
 	}
-	if !hasTurnedUp {
-		lost = append(lost, guests...)
-	}
-	for _, d := range lost {
-		errs = errors.Join(errs, f.node.RemoveDevice(ctx, p2p.PeerIDOf(d)))
+	for _, linked := range lost {
+		if isNamedAsLost(v, linked.Key) || linked.Since.UnixMilli() < returnedMS {
+			errs = errors.Join(errs, f.node.RemoveDevice(ctx, p2p.PeerIDOf(linked.Key)))
+		}
 	}
 	return errs
 }

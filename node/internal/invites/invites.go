@@ -43,6 +43,11 @@ type Secret [32]byte
 // InviteLinkedDevice returns an invite for a linked device, and admits the device immediately if this node is allowed
 // to. Otherwise the device must ask an administrator, like any newcomer.
 func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, name string) (invite.Link, error) {
+	var secret Secret
+	rand.Read(secret[:])
+	if r.wasLinkedWhileLost(d) {
+		return r.Link(ordering.Invite{}, secret), nil // no invite has that secret
+	}
 	if claim := r.ClaimEntries(d); len(claim) > 0 { // also shows an administrator whose device asks for approval
 		if err := r.WriteAndWait(ctx, claim...); err != nil {
 			return invite.Link{}, err
@@ -50,8 +55,6 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 	}
 	v := r.View()
 	admin := v.IsAdmin(v.Origin.Device)
-	var secret Secret
-	rand.Read(secret[:])
 	needsAdminInvite := slices.Contains(v.Rules, chat.RuleClass) || v.Expelled(d)
 	if !admin && needsAdminInvite { // reuse the invite we joined with; it may still be valid
 		came, _ := invite.Parse(v.Meta.Invite, time.Time{}) // members reject the invite if it is invalid
@@ -62,6 +65,17 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 		return link, nil
 	}
 	return link, r.admitLinkedDevice(ctx, d, name, secret)
+}
+
+// wasLinkedWhileLost reports whether the room is a successor to which this device has returned after its loss, and d was linked in
+// between. Such a d may be the finder's, so it needs an invite of its own.
+func (r Manager) wasLinkedWhileLost(d ordering.DeviceKey) bool {
+	v := r.View()
+	lostMS, wasLost := r.Siblings.LostSinceMS(v)
+	return wasLost && !v.Member[d] && slices.ContainsFunc(r.People.Linked.Book().Linked(), func(linked devicebook.Device) bool {
+		linkedMS := linked.Since.UnixMilli()
+		return linked.Key == d && lostMS < linkedMS && linkedMS < v.MemberSinceMS
+	})
 }
 
 // AdmitLinkedDeviceAgain writes another Admit entry for a linked device that is a member, if this node is allowed to.

@@ -41,6 +41,17 @@ func (g *Registry) IsOffered(successor ordering.RoomID) bool {
 	})
 }
 
+// LostSinceMS returns the time of loss in Unix milliseconds, if the offer of a successor has left this device behind.
+func (g *Registry) LostSinceMS(successor *roomview.View) (wallMS int64, wasLost bool) {
+	for _, r := range g.All() {
+		offer := r.View().OfferOf(successor.Meta.ID, successor.Creator())
+		if offer != nil && slices.Contains(offer.Without, g.Host.Device) {
+			return offer.LostMS, true
+		}
+	}
+	return 0, false
+}
+
 // MissedByOffer returns the other members of a successor that its offer has included, although they had been removed from the
 // room that it continues. A member that was removed from the successor and invited again does not count.
 func (g *Registry) MissedByOffer(successor *roomview.View) (devices []ordering.DeviceKey) {

@@ -57,6 +57,8 @@ type siblings interface {
 	MissedByOffer(successor *roomview.View) []ordering.DeviceKey
 	// ExcludedLater returns the members of a continued room that its successors have removed or left behind since.
 	ExcludedLater(*roomview.View) map[ordering.DeviceKey]int64
+	// LostSinceMS returns the time of loss in Unix milliseconds, if the offer of a successor has left this device behind.
+	LostSinceMS(successor *roomview.View) (wallMS int64, wasLost bool)
 	// JoinedLater returns the members of a continued room that take part in a successor although its offer did not include them.
 	JoinedLater(*roomview.View) []ordering.DeviceKey
 	// DemotedLater returns the administrators of a continued room that are ordinary members of its successor.

@@ -172,7 +172,7 @@ func (v *View) OpenOffers() (open []chat.Offer) {
 			FollowOn:  v.followingDevice(o),
 			Included:  slices.Contains(o.Kept, v.Origin.Device) && !v.wasRemovedBeforeLoss(v.Origin.Device, o),
 			Removed:   v.removedSinceLoss(o),
-			Unlinks:   v.ownComputersAmong(o.Without),
+			Unlinks:   v.unlinkedBy(o),
 			Disputed:  v.isDisputed(o),
 			LostSince: o.lostSince(),
 		})
@@ -198,9 +198,12 @@ func (v *View) removedSinceLoss(o *Offer) (names []string) {
 	return names
 }
 
-// ownComputersAmong names the user's other members among some devices.
-func (v *View) ownComputersAmong(devices []ordering.DeviceKey) (names []string) {
-	for _, d := range devices {
+// unlinkedBy returns the value of [chat.Offer.Unlinks].
+func (v *View) unlinkedBy(o *Offer) (names []string) {
+	if slices.Contains(o.Without, v.Origin.Device) {
+		return nil
+	}
+	for _, d := range o.Without {
 		if v.Member[d] && v.HasSameOwner(d) {
 			names = append(names, v.Names[d])
 		}
