@@ -124,3 +124,21 @@ func TestNewcomerSeeksAMemberUnderEachSecretThatTheMemberMayStillHave(t *testing
 		}
 	})
 }
+
+func TestOnlyAKeeperAnswersALinkFromBeforeADeparture(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid", "Dee")
+		ana, keeper, other, leaver := all[0], all[1], all[2], all[3]
+		keeper.keepsGoing(chat.KeepOptions{On: true})
+		link := must(invite.Parse(ana.invite(chat.InviteOptions{}), time.Now()))(t)
+		time.Sleep(meetingTime)
+		leaver.succeeds(leaver.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		sought := invites.GuestChannels(link)
+		shared := p2p.Channel{Role: p2p.InGroup, Secret: sought[len(sought)-1].Secret}
+		if !keeper.plans(shared) || other.plans(shared) {
+			t.Errorf("the keeper answers: %t, another member: %t", keeper.plans(shared), other.plans(shared))
+		}
+	})
+}

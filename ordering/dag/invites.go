@@ -204,6 +204,15 @@ func (m *membership) unrevokedInvites() (list []Invite) {
 	return list
 }
 
+// InvitedAt returns the Lamport timestamp of the entry that made the invite with the given key, or 0 if there is none.
+func (g *Graph) InvitedAt(key ordering.InviteKey) (ts uint64) {
+	m := &g.members
+	if i := m.find(m.all, key); i >= 0 {
+		return m.list[i].at.TS
+	}
+	return 0
+}
+
 // PredatesApproval reports whether the room needs an administrator's approval, and the invite with the given key was made
 // without that rule in its causal past. A member that has the invite but not the rule still admits its holders.
 func (g *Graph) PredatesApproval(key ordering.InviteKey) bool {

@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
+	"tertulia/ordering"
 	"tertulia/p2p"
 )
 
@@ -58,15 +59,32 @@ func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (h
 		case i.By == r.Host.Device:
 			hosted.Incomplete = true
 		case group.IsKnown() && len(hosted.Foreign) < foreignLimit:
-			channel.Secret = sha256.Sum256([]byte(group.Ticket(i.Key)))
-			hosted.Foreign = append(hosted.Foreign, channel)
-			if mayBeFound {
-				shared := p2p.Channel{Role: p2p.InGroup, Secret: channel.Secret, ExpiresMS: i.ExpiresMS}
-				hosted.Shared = append(hosted.Shared, shared)
+			tickets, err := r.answeredTickets(ctx, group, i.Key)
+			if err != nil {
+				return Hosted{}, err
+			}
+			for _, ticket := range tickets[:min(len(tickets), foreignLimit-len(hosted.Foreign))] {
+				channel.Secret = sha256.Sum256([]byte(ticket))
+				hosted.Foreign = append(hosted.Foreign, channel)
+				if mayBeFound {
+					shared := p2p.Channel{Role: p2p.InGroup, Secret: channel.Secret, ExpiresMS: i.ExpiresMS}
+					hosted.Shared = append(hosted.Shared, shared)
+				}
 			}
 		}
 	}
 	return hosted, nil
+}
+
+// answeredTickets returns the tickets of another member's invite for which this node announces itself. Only a keeper answers the
+// tickets from before a departure, because the member who has left can derive them, and so learn this node's address.
+func (r Manager) answeredTickets(ctx context.Context, group replica.GroupSecret, key ordering.InviteKey) ([]string, error) {
+	current := []string{group.Ticket(key)}
+	if !r.View().IsKeptHere() {
+		return current, nil
+	}
+	earlier, err := r.EarlierTickets(ctx, key)
+	return append(earlier, current...), err
 }
 
 // GuestChannels returns the channels in which the holder of a link looks for members.

@@ -43,6 +43,24 @@ func (r *Room) PastSecrets(ctx context.Context) (PastSecrets, error) {
 	})
 }
 
+// EarlierTickets returns the tickets that the links of an invite may have, other than the current one, the oldest first. The ticket
+// changes with the group secret.
+func (r *Room) EarlierTickets(ctx context.Context, invite ordering.InviteKey) ([]string, error) {
+	return ask(ctx, r.calls, func() (tickets []string) {
+		g := r.core.Graph()
+		for _, era := range slices.Backward(g.PastEras(maxPastSecrets)) {
+			if era.End.TS < g.InvitedAt(invite) {
+				continue
+			}
+			for _, key := range r.keys.ofEra(era) {
+				secret := GroupSecret{Key: groupKey(key, hashGeneration(era.Departure, era.Former))}
+				tickets = append(tickets, secret.Ticket(invite))
+			}
+		}
+		return tickets
+	})
+}
+
 // unawareOf returns the other members and the mailboxes that are not known to have a departure. A device that has written an
 // entry after it has it.
 func (r *Room) unawareOf(departure ordering.EntryID) []ordering.DeviceKey {
