@@ -380,3 +380,28 @@ func TestRestoredDeviceLearnsFromAGroupThatItHasRemovedAnother(t *testing.T) {
 		}
 	})
 }
+
+func TestRestoredDeviceCanRemoveOneThatItLinkedAfterTheBackup(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		direct, _ := ana.writeTo("Bob", "hello")
+		bob.untilDirect(direct, chat.WaitRequest, "hello")
+		bob.succeeds(bob.AnswerRequest(t.Context(), direct, true))
+		time.Sleep(meetingTime)
+		backup := ana.backup()
+		stolen := ana.linkNew("stolen")
+		time.Sleep(meetingTime)
+		switchOff(stolen)
+		ana = ana.restoredFrom(backup)
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.RemoveDevice(t.Context(), "stolen"))
+		time.Sleep(meetingTime)
+		for _, room := range []string{lobby, direct} {
+			if bob.replicaOf(room).View().Member[stolen.device()] {
+				t.Errorf("the device is still a member of %s", room)
+			}
+		}
+	})
+}

@@ -2,11 +2,13 @@ package devices
 
 import (
 	"context"
+	"encoding/hex"
 	"errors"
 	"slices"
 	"time"
 
 	"tertulia/node/devicebook"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
@@ -33,6 +35,47 @@ func (ds *Devices) recallLink(ctx context.Context, d ordering.DeviceKey, facts [
 	}
 	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Merge(facts, now) })
 	return err == nil && ds.Has(d)
+}
+
+// recallClaimed adds the devices to the book that this device has linked since the backup from which it is restored, according to its own
+// claims in the rooms. The person could otherwise neither see nor remove such a device.
+func (ds *Devices) recallClaimed(ctx context.Context) (errs error) {
+	for _, r := range ds.rooms.All() {
+		v := r.View()
+		for d, claimant := range v.Claimants {
+			book := ds.Book()
+			isInBook := book.NameOf(d) != "" || book.WasRemoved(d)
+			if claimant == ds.host.Device && !isInBook && v.Inside() && v.Names[d] != "" {
+				errs = errors.Join(errs, ds.linkAgain(ctx, d, v.Names[d]))
+			}
+		}
+	}
+	return errs
+}
+
+// linkAgain moves the value of host.SettingForgottenLink for d into the book, if there is one.
+func (ds *Devices) linkAgain(ctx context.Context, d ordering.DeviceKey, name string) error {
+	key := host.SettingForgottenLink + hex.EncodeToString(d[:])
+	stored, err := ds.host.Store.Get(ctx, key)
+	if err != nil || stored == nil || ds.Removed() {
+		return err
+	}
+	in := ordering.Decoder{B: stored}
+	linkedAt := time.UnixMilli(int64(in.U64()))
+	var consent ordering.Consent
+	in.Fill(consent[:])
+	err = ds.Edit(ctx, func(b devicebook.Book, _ time.Time) {
+		if len(b) == 0 {
+			b.Link(ds.host.Device, ds.host.NodeID, linkedAt.Add(-time.Millisecond))
+			ds.recordGroups(b, linkedAt)
+		}
+		b.Link(d, name, linkedAt)
+		b.KeepConsent(d, ds.host.Device, consent, linkedAt)
+	})
+	if err != nil {
+		return err
+	}
+	return ds.host.Store.Put(ctx, key, nil)
 }
 
 // recallRemovals unlinks each device that is still in the book, although a room shows that this device or a linked one has removed it.

@@ -30,8 +30,8 @@ const (
 )
 
 // awaitLink returns once a device is linked, or changes is closed. Meanwhile it only looks after the rooms in which another person
-// has unlinked a voter.
-func (ds *Devices) awaitLink(changes <-chan chat.Changes) {
+// has unlinked a voter, and after the links that a restore has forgotten.
+func (ds *Devices) awaitLink(ctx context.Context, changes <-chan chat.Changes) {
 	var checkDue <-chan time.Time
 	for len(ds.Book()) == 0 {
 		select {
@@ -46,6 +46,9 @@ func (ds *Devices) awaitLink(changes <-chan chat.Changes) {
 		case <-checkDue:
 			checkDue = nil
 			ds.recoverStranded()
+			if err := ds.recallClaimed(ctx); err != nil && ctx.Err() == nil {
+				ds.host.Log.Warn("could not recall the devices that were linked after the backup", "err", err)
+			}
 		}
 	}
 }
@@ -53,7 +56,7 @@ func (ds *Devices) awaitLink(changes <-chan chat.Changes) {
 // Run synchronizes this device with the linked devices until ctx is done.
 func (ds *Devices) Run(ctx context.Context) {
 	changes := ds.host.Changes(ctx)
-	ds.awaitLink(changes)
+	ds.awaitLink(ctx, changes)
 	talks := make(map[ordering.DeviceKey]syncState)
 	routes := make(map[route]routeState)
 	asked := make(map[deviceInRoom]uint64)
@@ -66,6 +69,7 @@ func (ds *Devices) Run(ctx context.Context) {
 		err := errors.Join(
 			ds.Edit(ctx, ds.observe),
 			ds.readCarried(ctx),
+			ds.recallClaimed(ctx),
 			ds.recallRemovals(ctx),
 			ds.recordLeftRooms(ctx),
 			ds.applyPending(ctx),

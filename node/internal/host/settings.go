@@ -103,6 +103,10 @@ const SettingDeleteBy = "delete-by/"
 // Unix milliseconds.
 const SettingBlockedAt = "blocked-at/"
 
+// SettingForgottenLink is followed by the key of a device that this device linked before it was restored from an older backup. It holds
+// the date of the claim for that device in Unix milliseconds (8 bytes), and that device's consent.
+const SettingForgottenLink = "forgotten-link/"
+
 // SettingSpareInvite is followed by a room id. It holds the time, in Unix milliseconds, and the link of an invite that the user
 // entered while this device seemed to be a member.
 const SettingSpareInvite = "spare-invite/"

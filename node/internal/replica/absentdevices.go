@@ -3,6 +3,7 @@ package replica
 import (
 	"context"
 	"crypto/rand"
+	"encoding/binary"
 	"encoding/hex"
 	"maps"
 	"slices"
@@ -39,8 +40,9 @@ func (c *deviceClaims) load(ctx context.Context, s *storage.Store, room ordering
 
 const deviceKeySize = len(ordering.DeviceKey{})
 
-// take records the claim in e, if it has one with a valid consent. The first claim for a device counts.
-func (c *deviceClaims) take(e *ordering.Entry, p *ordering.Payload) {
+// take records the claim in e, if it has one with a valid consent. The first claim for a device counts. A claim by an earlier
+// instance of this device was written after the backup from which this one is restored, so its consent is stored too.
+func (c *deviceClaims) take(e *ordering.Entry, p *ordering.Payload, self ordering.Origin) {
 	if p == nil || !clientid.AbsentDevice.Marks(e.Kind, e.Client.ID) {
 		return
 	}
@@ -56,6 +58,10 @@ func (c *deviceClaims) take(e *ordering.Entry, p *ordering.Payload) {
 	}
 	c.claimant[absent] = claimant
 	c.unsaved[c.prefix+hex.EncodeToString(absent[:])] = slices.Concat(absent[:], claimant[:])
+	if claimant == self.Device && e.Origin != self {
+		date := binary.BigEndian.AppendUint64(nil, uint64(e.WallMS))
+		c.unsaved[host.SettingForgottenLink+hex.EncodeToString(absent[:])] = slices.Concat(date, consent[:])
+	}
 }
 
 // save adds the new claims to a commit, and reports whether there are any.

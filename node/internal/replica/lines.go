@@ -261,7 +261,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		l.Portrait = ls.portraitIn(e, p)
 		l.Report = ls.reportIn(e, p)
 		ls.joiners.take(e, p)
-		ls.claims.take(e, p)
+		ls.claims.take(e, p, ls.state.self)
 		ls.letters.take(e, p, &ls.People.Linked)
 		ls.requests.take(e, p, ls.state.core.Graph())
 	}

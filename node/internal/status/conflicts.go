@@ -62,7 +62,8 @@ func (rp *Reporter) ownersOfLeftBehind(v *roomview.View) (names []string) {
 	if v.IsContinued() {
 		return nil
 	}
-	if v.Pair.Kind == chat.Direct && len(rp.rooms.LeftBehindIn(v, 0)) > 0 {
+	isOfPartner := func(d ordering.DeviceKey) bool { return !v.Ours(d) && !v.HasSameOwner(d) }
+	if v.Pair.Kind == chat.Direct && slices.ContainsFunc(rp.rooms.LeftBehindIn(v, 0), isOfPartner) {
 		return []string{v.Room.With.Called()}
 	}
 	for _, d := range rp.rooms.LeftBehindIn(v, rp.host.Now().Add(-conflictTTL).UnixMilli()) {
