@@ -21,7 +21,7 @@ const (
 	KeepOffAbout         = "Direct messages that wait here are deleted. Their senders still have them, and deliver them when they meet the recipients. Tertulia still starts when you log in, until you change that in the settings."
 	ReachedFromHomes     = "Other homes can reach this computer."
 	ReachedBySearch      = "Other homes can reach this computer, if they also turn on “Find people over the internet”."
-	ReachedChecking      = "Tertulia is checking whether other homes can reach this computer."
+	ReachedChecking      = "Tertulia is checking whether other homes can reach this computer. Open this again in a minute to see the result."
 	ReachedNotByHotspot  = "Members on a mobile hotspot cannot, because this network lets few connections through."
 	ReachedOnlyHere      = "Other homes cannot reach this computer."
 	KeeperMailboxLine    = "A computer that keeps one of your groups going ({{.Name}}) now holds these messages for whoever is away. It cannot read them"

@@ -104,7 +104,7 @@ func (s Set) keepingState(node capability.Extended, room string, k *chat.Keeping
 			return err
 		}
 		question := &Dialog{Title: s.Lang.Tr(phrase.KeepSettle), Text: s.Lang.Tr(phrase.SettleCost), Submit: s.submit(phrase.InternetYes, effect(settle))}
-		d.Items = append(d.Items, Action{ID: "settle", Label: s.Lang.Tr(phrase.KeepSettle), Icon: IconTick, Dialog: question})
+		d.Items = append(d.Items, Action{ID: "settle", Label: s.Lang.Tr(phrase.KeepSettle), Icon: IconAdd, Dialog: question})
 	}
 	turnOff := func(ctx context.Context) error {
 		_, err := node.KeepGoing(ctx, chat.KeepOptions{Room: room})

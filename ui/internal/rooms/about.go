@@ -149,7 +149,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 	}
 	if a := d.Actions().KeepGoing(&room); a.Offered() {
 		keep := d.Row(s, a)
-		keep.Words.End = kit.SwitchIcon(room.KeptHere)
+		keep.SetOn(room.KeptHere)
 		add(keep)
 	}
 	if d.MailboxPart != nil && roomtext.MayWrite(&room) {
