@@ -45,7 +45,9 @@ func (rp *Reporter) LinkReach(ctx context.Context, peers ...invite.Peer) chat.Li
 	reach.Scope = scopeOf(peers, func(d ordering.DeviceKey) bool {
 		return d != rp.host.Device && rp.host.Connections.SeemsOnline(d)
 	})
-	if rp.host.Net.OpenToInternet() {
+	isReached, wasTried := rp.host.Net.Outside()
+	hasFailedTrial := wasTried && !isReached && !rp.hasRelayedAddr()
+	if rp.host.Net.OpenToInternet() && !hasFailedTrial {
 		reach.Scope = chat.ScopeAnywhere
 	}
 	searches := isAnswered(reach.Internet) || reach.Internet == chat.InternetStarting

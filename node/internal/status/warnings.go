@@ -52,7 +52,11 @@ func (rp *Reporter) lacksRelay() bool {
 	if !rp.UsesRelay || rp.host.Since(rp.Started) < relayPatience || rp.host.Net.Offline() || rp.host.Net.OpenToInternet() {
 		return false
 	}
-	return !slices.ContainsFunc(rp.host.Net.Addrs(), func(addr string) bool { return strings.Contains(addr, "/p2p-circuit") })
+	return !rp.hasRelayedAddr()
+}
+
+func (rp *Reporter) hasRelayedAddr() bool {
+	return slices.ContainsFunc(rp.host.Net.Addrs(), func(addr string) bool { return strings.Contains(addr, "/p2p-circuit") })
 }
 
 // roomWarnings returns the warnings about one room.
