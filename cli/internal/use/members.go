@@ -132,6 +132,15 @@ func tellOfUnseenDecisions(env command.Env, devices []chat.Member) {
 	}
 }
 
+// tellIfStillLinked warns if a member that was removed from one room is one of the user's linked devices.
+func tellIfStillLinked(ctx context.Context, env command.Env, c *client.Client, peerID string) {
+	devices, _ := c.Devices(ctx) // the command has succeeded even without the list
+	if slices.ContainsFunc(devices, func(d chat.Device) bool { return d.PeerID == peerID }) {
+		env.Tell("That computer is still linked to you, and still gets your other conversations.",
+			"To remove it from all of them: tertulia devices remove "+peerID)
+	}
+}
+
 // recoveryHint says who can continue a room without the computer of a removed voter.
 func recoveryHint(room string, members []chat.Member) string {
 	if !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator }) {
@@ -172,6 +181,7 @@ func removeCommand(env command.Env) *cobra.Command {
 			env.Tell("The waiting requests to join have ended too: "+words.List(names)+".", "They need new invites.")
 		}
 		tellOfUnseenDecisions(env, chat.MembersCalled(members, id))
+		tellIfStillLinked(ctx, env, c, id)
 		if stopsOrder {
 			env.Tell("As far as this node knows, the order of messages depends on that member's computer, which is offline. "+
 				"New messages still arrive, but become final only when that computer is online once more.",

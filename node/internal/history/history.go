@@ -157,10 +157,14 @@ func (h *History) Row(ctx context.Context, r *replica.Room, id string) (storage.
 			return row, err
 		}
 	}
+	if old := h.rooms.Predecessor(r.ID); old != nil {
+		return storage.Row{}, errNoMessage(r, id).WithHint("For a message from before the conversation was continued, use the id %s.",
+			earlier.ID(id, old.ID.String()))
+	}
 	return storage.Row{}, errNoMessage(r, id)
 }
 
-func errNoMessage(r *replica.Room, id string) error {
+func errNoMessage(r *replica.Room, id string) *chat.Error {
 	return chat.Errorf(chat.CodeNotFound, "There is no message %q in %s.", id, r.View().Meta.Name)
 }
 
