@@ -240,6 +240,18 @@ func TestALinkFromBeforeTheSearchWasOnWorksWhileItsAuthorIsOff(t *testing.T) {
 	cleo.joined()
 }
 
+func TestAHomeWithTheSmallPacketsOfAVPNMeetsAnother(t *testing.T) {
+	t.Parallel()
+	w := newInternet(t).withDHT(smallDHT)
+	ana, ben := w.home("ana", plainHome), w.home("ben", plainHome)
+	w.configure(ben.computer, "link set cable mtu 1280")
+	ben.upWithDHT("--join", ana.upWithDHT("--bootstrap").Invite)
+	ben.joined()
+	photo := randomFile(t, 300<<10)
+	ben.saves(ben.name, "lobby", ana.shares(ana.name, "lobby", photo, "a photo"), photo)
+	ana.saves(ana.name, "lobby", ben.shares(ben.name, "lobby", photo, "the same"), photo)
+}
+
 func TestAHomeWithADeadSeedUsesTheDHTNodesOfTheInvite(t *testing.T) {
 	t.Parallel()
 	w := newInternet(t).withDHT(smallDHT)

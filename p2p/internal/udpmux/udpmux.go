@@ -32,6 +32,10 @@ type Mux struct {
 // Option returns the option that makes a host open its QUIC sockets through m.
 func (m *Mux) Option() libp2p.Option { return libp2p.QUICReuse(m.newConnManager) }
 
+// minPacket is the smallest packet size that QUIC allows. Dials start with it, because quic-go's default of 1,280 bytes plus headers
+// does not pass some VPNs. Path MTU discovery raises it.
+const minPacket = 1200
+
 // newConnManager replaces libp2p's constructor, so it must also apply the resource limits and arrange for closing.
 func (m *Mux) newConnManager(
 	resetKey quic.StatelessResetKey,
@@ -56,6 +60,7 @@ func (m *Mux) newConnManager(
 	if err != nil {
 		return nil, err
 	}
+	manager.ClientConfig().InitialPacketSize = minPacket
 	lifecycle.Append(fx.StopHook(manager.Close))
 	return manager, nil
 }
