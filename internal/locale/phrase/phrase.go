@@ -413,7 +413,7 @@ const (
 	WaitDeclined   = "An admin did not let you in. If they change their mind before your invite is revoked, you join automatically. To ask again, you need a new invite."
 	WaitMoment     = "You can write here in a moment."
 	WaitLinked     = "This conversation comes from your other computer, {{.Names}}. Joining continues when that computer, or a member that it has met since, can be reached."
-	WaitRecorded   = "Your request was received, and may still need an admin’s approval. Nobody from this conversation has answered just now. You get the answer when Tertulia is open here and at a member who has it."
+	WaitRecorded   = "Your request was received, and may still need an admin’s approval. Nobody from this conversation has answered just now. You get the answer when Tertulia is open here and at a member who has it. If the computer that received it is gone, ask for a new invite."
 	WaitInviters   = "Nobody from this conversation can be reached yet. Keep Tertulia open: it asks to join whenever a member can be reached, unless the invite expires before a member has your request."
 	WaitInvite     = "The members who are online have not received this invite, or your earlier request, yet. Joining continues as soon as another member passes it on, unless the invite expires before a member has your request."
 	WaitExpired    = "This invite has expired. Ask for a new one."

@@ -140,7 +140,7 @@ func joinPending(w chat.Waiting) string {
 		}
 		if w.Recorded {
 			return "Your request was received, and may still need an administrator's approval. No member has answered just now." +
-				joiningContinues + "one does."
+				joiningContinues + "one does. If the computer that received it is gone, ask for a new invite."
 		}
 		return "None of the members in the invite can be reached." + joiningContinues + "one can" + unlessExpired
 	case chat.WaitMember:
