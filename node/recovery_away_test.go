@@ -418,3 +418,36 @@ func TestRemovedVoterThatReturnsTakesTheRecoveredOrder(t *testing.T) {
 		})
 	}
 }
+
+func TestStartingOverKeepsTheBranchOfAForkThatOnlyThisMemberHas(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		time.Sleep(time.Minute)
+		switchOff(bob, cid)
+		time.Sleep(time.Minute)
+		ana.succeeds(ana.RecoverRoom(t.Context(), lobby))
+		switchOn(bob, cid)
+		time.Sleep(2 * time.Minute)
+		switchOff(bob, cid)
+		copied := cid.copyDir()
+
+		switchOn(cid)
+		cid.untilFinal(cid.tell("by the original"))
+		switchOff(ana, cid)
+		original := cid.copyDir()
+		cid.restore(copied)
+		switchOn(bob, cid)
+		cid.host.Net.Meet(bob.Addrs())
+		bob.untilFinal(cid.tell("by the copy"))
+		switchOff(cid)
+
+		cid.restore(original)
+		switchOn(ana, cid)
+		time.Sleep(3 * time.Minute)
+		if said := bob.said(); !slices.Contains(said, "by the copy") {
+			t.Errorf("Bob has only %q", said)
+		}
+	})
+}

@@ -17,7 +17,7 @@ import (
 // (docs/protocol/entries.md#set-back). The other entries of this device are reposted; see orphans.go.
 
 // offer adds a set-aside run to the room as it is, and waits until it is durable. It skips a run that
-// the room already has or whose dependencies are missing.
+// the room already has or whose dependencies are missing. A run on another branch of a fork is added.
 func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
 	v, err := l.transfers.verify(run)
 	if err != nil {
@@ -29,7 +29,7 @@ func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
 		switch {
 		case l.state.broken:
 			answer <- l.Host.DiskError()
-		case l.state.core.Graph().Holds(run.Last().ID()) || !holdsDeps(l.state.core.Graph(), run):
+		case l.state.core.Graph().HoldsRef(run.Last().Ref()) || !holdsDeps(l.state.core.Graph(), run):
 			answer <- nil
 		default:
 			l.transfers.refused(l.state.core.Salvage(l.Host.Now(), v))
@@ -50,7 +50,7 @@ func holdsDeps(g *dag.Graph, run ordering.Run) bool {
 	}
 	for _, e := range run.Entries {
 		for _, d := range e.Deps {
-			if h, ok := g.HashOf(d.EntryID); !ok || h != d.Hash {
+			if !g.HoldsRef(d) {
 				return false
 			}
 		}
