@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"tertulia/chat"
+	"tertulia/node/internal/following"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
@@ -22,7 +23,7 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	if r != nil && r.View().Merged() && n.people.Linked.Has(d) {
 		return wire.JoinReply{Refused: wire.RefusedMerged}
 	}
-	if r == nil || !n.answersJoins(r) {
+	if r == nil || !n.answersJoins(ctx, r, req.Origin.Device) {
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
 	}
 	if !req.Declined && !r.View().Private() && n.rooms.IsUnlinkedFromMember(r.View(), req.Origin.Device) {
@@ -107,11 +108,18 @@ func (n handler) refusalAfterContinuing(r *replica.Room, req wire.JoinRequest) s
 	if _, isRemoved := v.RemovedAtMS[d]; isRemoved || v.Member[d] && v.RefusesToAdmit(d) {
 		return wire.RefusedRemoved
 	}
+	if !v.Member[d] && !v.Former(d) && v.NeedsAdminToAdmit() { // a linked device, for which the link is all that its owner has
+		return wire.RefusedRevoked
+	}
 	return ""
 }
 
-// answersJoins reports whether this node has joined r, as a member or as a mailbox.
-func (n handler) answersJoins(r *replica.Room) bool {
+// answersJoins reports whether this node has joined r, as a member or as a mailbox. If a finder has removed this node, it still
+// welcomes a device d that is a member already, because d may need the room in order to follow to its successor.
+func (n handler) answersJoins(ctx context.Context, r *replica.Room, d ordering.DeviceKey) bool {
 	v := r.View()
-	return v.Meta.State == string(chat.Joined) && (v.Self || n.host.Mailbox)
+	if v.Meta.State != string(chat.Joined) {
+		return false
+	}
+	return v.Self || n.host.Mailbox || v.Member[d] && following.IsCutOff(ctx, n.rooms, r, n.host.Device)
 }

@@ -220,3 +220,71 @@ func TestAbsentMemberGetsTheOfferFromAnUnknownComputerThatTheFinderHasRemoved(t 
 		laptop.withText("here I am")
 	})
 }
+
+func TestLateMemberFollowsTwoOffersThroughAMemberWhomAFinderHasRemovedFromTheMiddleRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid", "Dee", "Eli")
+		ana, bob, cid, dee, eli := all[0], all[1], all[2], all[3], all[4]
+		switchOff(ana, dee)
+		cid.continues("Ana")
+		bob.follows()
+		eli.follows()
+		time.Sleep(meetingTime)
+		lost := time.Now()
+		time.Sleep(time.Second)
+		cid.succeeds(cid.RemoveMember(t.Context(), lobby, "Bob"))
+		time.Sleep(meetingTime)
+		switchOff(cid)
+		eli.continuesSince(lost, "Cid")
+		bob.follows()
+		time.Sleep(meetingTime)
+		switchOff(eli)
+
+		switchOn(dee)
+		dee.follows()
+		dee.follows()
+		dee.tell("here I am")
+		bob.withText("here I am")
+	})
+}
+
+func TestDeviceThatIsLinkedLaterGetsAnEarlierRoomThatNeededApproval(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		ana.tell("from before")
+		noError(t, ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		successor := bob.continues("Ana")
+		cid.follows()
+		noError(t, bob.SetRule(t.Context(), successor.ID, chat.RuleAsk, false))
+		time.Sleep(meetingTime)
+		laptop := cid.linkNew("laptop")
+		laptop.withText("from before")
+		if rooms := laptop.listed(); rooms != 1 {
+			t.Errorf("the laptop lists %d rooms", rooms)
+		}
+	})
+}
+
+func TestDeviceThatAPupilLinksInAContinuedClassIsToldToAskForAnInvite(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		noError(t, ana.SetRule(t.Context(), lobby, chat.RuleClass, true))
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		successor := bob.continues("Ana")
+		cid.follows()
+		laptop := start(t, loopback(t, "laptop"))
+		laptop.succeeds(laptop.LinkDevice(t.Context(), must(cid.LinkCode(t.Context(), ""))(t)))
+		time.Sleep(meetingTime)
+		if w := laptop.state(successor.ID).Waiting; w.Reason != chat.WaitRevoked {
+			t.Errorf("the laptop waits for %+v", w)
+		}
+	})
+}

@@ -125,8 +125,12 @@ func (ds *Devices) admitToFirstGroups(ctx context.Context, tried map[deviceInRoo
 
 // mayAdmitLinked reports whether this device can admit a linked device to a group without asking an administrator.
 func (ds *Devices) mayAdmitLinked(v *roomview.View) bool {
-	needsAdmin := slices.Contains(v.Rules, chat.RuleAsk) || slices.Contains(v.Rules, chat.RuleClass)
-	return !v.Leaving && (!needsAdmin || v.IsAdmin(ds.host.Device))
+	return !v.Leaving && (!v.NeedsAdminToAdmit() || v.IsAdmin(ds.host.Device))
+}
+
+// mustCopy reports whether the linked device d gets a continued room as a copy from the followers, because nobody would approve it there.
+func (ds *Devices) mustCopy(v *roomview.View, d ordering.DeviceKey) bool {
+	return v.IsContinued() && !v.Member[d] && !ds.mayAdmitLinked(v)
 }
 
 // sharesGroup reports whether one of the person's groups has both the linked device d and the person p.

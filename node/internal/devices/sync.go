@@ -539,7 +539,7 @@ func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Dev
 		stays := r != nil && isStaying(r.View())
 		hasSpace := len(reply.Invites) < wire.MaxInvites
 		mayInvite := stays && removable && hasSpace
-		if !mayInvite || staysRemoved(ctx, r, d) {
+		if !mayInvite || staysRemoved(ctx, r, d) || ds.mustCopy(r.View(), d) {
 			continue
 		}
 		if link, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(b.NameOf(d), "?")); err != nil {

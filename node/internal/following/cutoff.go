@@ -13,8 +13,8 @@ import (
 )
 
 // IsCutOff reports whether d is a member of a successor of old, and is no member of old only because of a device that was left
-// behind. That device has removed d, or another device of d's owner before d was linked. Such a d is still served the entries
-// and the keys of old.
+// behind. That device has removed d, or another device of d's owner before d was linked. It is also true if d was linked after the room was
+// continued, and would need an administrator there. Such a d is still served the entries and the keys of old.
 func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, d ordering.DeviceKey) bool {
 	v := old.View()
 	if v.HasLeftBehind(d) {
@@ -30,10 +30,13 @@ func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, 
 		}
 		// Anybody else who was invited later gets no earlier messages.
 		owner, hasOwner := successor.View().Authors.Owner(d)
-		isRemovedSibling := func(m dag.Member) bool {
-			return v.Authors.IsOwnDevice(m.Device, owner.Person) && !v.HasLeftBehind(m.Device) && isRemovedByFinder(ctx, old, m.Device)
+		cannotAdmitIt := func(m dag.Member) bool {
+			if !v.Authors.IsOwnDevice(m.Device, owner.Person) || v.HasLeftBehind(m.Device) {
+				return false
+			}
+			return !m.Former && v.NeedsAdminToAdmit() || isRemovedByFinder(ctx, old, m.Device)
 		}
-		return hasOwner && slices.ContainsFunc(v.Members, isRemovedSibling)
+		return hasOwner && slices.ContainsFunc(v.Members, cannotAdmitIt)
 	})
 }
 

@@ -14,8 +14,8 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// A person whom a lost computer has removed from the old room cannot admit a newly linked device there. That device copies the
-// room from the followers instead, without becoming a member.
+// A person whom a lost computer has removed from the old room cannot admit a newly linked device there, and nor can one who would need
+// an administrator. That device copies the room from the followers instead, without becoming a member.
 
 // FetchMissingPredecessors asks the followers for the old rooms that this device lacks, although the book of the user's devices
 // says that the user has followed from them. It asks each follower once per connection, and does not wait for the answers.

@@ -131,6 +131,11 @@ func (v *View) RequireCreator(act string) error {
 	return nil
 }
 
+// NeedsAdminToAdmit reports whether the room's rules let no device in without an administrator.
+func (v *View) NeedsAdminToAdmit() bool {
+	return slices.Contains(v.Rules, chat.RuleAsk) || slices.Contains(v.Rules, chat.RuleClass)
+}
+
 // MayInvite returns an error if the room's rules forbid this device to invite people.
 func (v *View) MayInvite() error {
 	if v.Room.MayInvite() {
