@@ -10,9 +10,9 @@ import (
 	"github.com/google/uuid"
 
 	"tertulia/chat"
-	"tertulia/internal/earlier"
 	"tertulia/client"
 	"tertulia/client/terminal/cards"
+	"tertulia/internal/earlier"
 	"tertulia/internal/remote/sendretry"
 )
 

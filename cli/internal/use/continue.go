@@ -87,6 +87,10 @@ func previewContinuing(ctx context.Context, c *client.Client, o *chat.ContinueOp
 	if room.Private() {
 		return chat.Errorf(chat.CodeForbidden, "%s is not a group, so nobody can continue it in a new room.", room.Name)
 	}
+	if room.Waiting.Reason == chat.WaitRemoved {
+		return chat.Errorf(chat.CodeForbidden, "This computer was removed from %s, so it cannot make an offer.", room.Name).
+			WithHint("If a lost computer has removed it, ask a remaining member to continue the room with --lost-since.")
+	}
 	members, err := c.Members(ctx, o.Room)
 	if err != nil {
 		return err

@@ -182,6 +182,10 @@ func removeCommand(env command.Env) *cobra.Command {
 		}
 		tellOfUnseenDecisions(env, chat.MembersCalled(members, id))
 		tellIfStillLinked(ctx, env, c, id)
+		if slices.ContainsFunc(chat.MembersCalled(members, id), func(m chat.Member) bool { return m.State != chat.PeerConnected }) {
+			env.Tell("The removed computer is not connected. Until it learns of its removal, it can still let in the holders of earlier invites, "+
+				"who then meet only that computer.", "Send a new invite to whoever has yet to join.")
+		}
 		if stopsOrder {
 			env.Tell("As far as this node knows, the order of messages depends on that member's computer, which is offline. "+
 				"New messages still arrive, but become final only when that computer is online once more.",

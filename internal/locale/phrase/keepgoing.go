@@ -13,7 +13,7 @@ const (
 	KeepDirectPort       = "If this computer has a firewall, allow port {{.Port}} for them."
 	KeepFiles            = "It keeps the newest files, up to {{.Size}} for all conversations together."
 	KeepNoFiles          = "It keeps no files for others, because your storage settings forbid that."
-	KeepDirect           = "It also holds the direct messages between members until they are fetched. It cannot read them, but sees who writes to whom."
+	KeepDirect           = "It also holds the direct messages between members, with their files, in up to 2 GB. It cannot read them, but sees who writes to whom."
 	KeepNoDirect         = "To hold the direct messages between members too, and to confirm the order, you must be an admin."
 	KeepDirectLater      = "It does not hold the direct messages between members yet, and keeps trying."
 	KeepOthers           = "Already kept going by {{.Names}}."

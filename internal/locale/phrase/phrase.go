@@ -379,7 +379,7 @@ const (
 	Yes                = "yes"
 
 	WaitNobody     = "Nobody else is connected. Keep Tertulia open, and your messages are delivered as soon as somebody is."
-	WaitOther      = "{{.Name}} is not online. Keep Tertulia open, and your messages are delivered as soon as {{.Name}} is back."
+	WaitOther      = "{{.Name}} is not connected. Keep Tertulia open, and your messages are delivered as soon as {{.Name}} is."
 	WaitAcceptFile = "{{.Name}} has not accepted yet. Your file is downloaded after that, while Tertulia is open here."
 	WaitStranger   = "You no longer share a conversation with {{.Name}}, so your last message may never arrive."
 	WaitConsent    = "Not delivered yet. Keep Tertulia open: {{.Name}} gets your request and your messages once you are connected, unless they refused you in the past week, or have left every conversation that you shared. If a request from another computer of yours has arrived first, they must accept that one."

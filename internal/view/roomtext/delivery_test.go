@@ -17,14 +17,14 @@ func TestUndeliveredStateAndBannerForEachRoomSituation(t *testing.T) {
 		banner      string
 	}{
 		{"a group", func(*chat.View, *chat.Room) {}, true, "Nobody else is connected. Keep Tertulia open", ""},
-		{"a direct conversation", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason = chat.Direct, "" }, true, "Bob is not online. Keep Tertulia open", ""},
+		{"a direct conversation", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason = chat.Direct, "" }, true, "Bob is not connected. Keep Tertulia open", ""},
 		{"on its way to one person", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason, r.Online = chat.Direct, "", 2 }, true, "", ""},
 		{"a request", func(_ *chat.View, r *chat.Room) {
 			r.Kind, r.Members, r.Waiting.Reason = chat.Direct, 1, chat.WaitConsent
 		}, true, "Bob gets your request and your messages once you are connected, unless they refused", ""},
 		{"no network", func(v *chat.View, r *chat.Room) {
 			r.Kind, r.Waiting.Reason, v.Warnings = chat.Direct, "", []chat.Warning{{Kind: chat.WarnNoNetwork}}
-		}, true, "Bob is not online", "not connected to a network. Keep Tertulia open"},
+		}, true, "Bob is not connected", "not connected to a network. Keep Tertulia open"},
 		{"on its way", func(_ *chat.View, r *chat.Room) { r.Online, r.Waiting.Reason = 2, "" }, true, "", ""},
 		{"a file on its way", func(v *chat.View, r *chat.Room) {
 			r.Last.Received, r.UndeliveredFiles, v.Warnings = 2, 1, []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a"}}
