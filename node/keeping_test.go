@@ -225,3 +225,22 @@ func TestRequestThatWaitsAtTheKeeperArrivesAlthoughItsRecipientHasWrittenToo(t *
 		}
 	}
 }
+
+func TestReadersReloadTheTicksWhenAKeeperEndsAfterARestart(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, _ := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "hello")
+		ana.keepsGoing(chat.KeepOptions{})
+		switchOff(ana)
+		switchOn(bob)
+		time.Sleep(meetingTime)
+		direct := bob.directWith("Cid")
+		changes := bob.Changes(t.Context())
+		switchOn(ana)
+		time.Sleep(time.Minute)
+		if from := (<-changes).Rooms[direct.ID]; from != chat.BeforeAll || !direct.Last.Mailed {
+			t.Errorf("the messages have changed from %q, and the last one was %+v", from, direct.Last)
+		}
+	})
+}

@@ -250,6 +250,7 @@ func affectsAllLines(old, v *roomview.View) bool {
 		!maps.Equal(v.UnlinkedAtMS, old.UnlinkedAtMS) ||
 		!slices.Equal(v.RepeatedUnlinkings, old.RepeatedUnlinkings) ||
 		!slices.Equal(v.Timers, old.Timers) ||
+		len(v.Room.Mailboxes) != len(old.Room.Mailboxes) || // a receipt from an earlier run counts only while a mailbox remains
 		!slices.Equal(v.Pinners(), old.Pinners())
 }
 
