@@ -17,8 +17,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// quitDialog is the dialog that confirms quitting while a recording is unsent, messages are undelivered or phones are
-// connected through this node.
+// quitDialog is the dialog that confirms quitting while a recording is unsent, messages are undelivered, phones are
+// connected through this node, or the node keeps a group going.
 type quitDialog struct {
 	OnQuit, OnTray func()
 
@@ -39,9 +39,12 @@ type stakes struct {
 	uploading   []string            // rooms with files that the node does not have yet
 	undelivered map[string][]string // rooms, by the phrase that says what is undelivered
 	phones      int                 // people connected by phone
+	kept        []string            // groups of which this computer is a keeper
 }
 
-func (s stakes) none() bool { return len(s.recorded)+len(s.uploading)+len(s.undelivered)+s.phones == 0 }
+func (s stakes) none() bool {
+	return len(s.recorded)+len(s.uploading)+len(s.undelivered)+s.phones+len(s.kept) == 0
+}
 
 // atStake returns what quitting now would affect. A remote node keeps running without the window, so in that case
 // only recordings, and drafts that it has not accepted, count.
@@ -56,6 +59,9 @@ func (f *quitDialog) atStake() stakes {
 		}
 		if slices.Contains(f.uploading(), r.ID) {
 			s.uploading = append(s.uploading, roomtext.QuotedName(r.Name))
+		}
+		if r.KeptHere && !f.shown.Link.Elsewhere {
+			s.kept = append(s.kept, roomtext.QuotedName(r.Name))
 		}
 		isInRoom := func(d chat.Draft) bool { return d.Room == r.ID }
 		if !f.shown.Link.Elsewhere {
@@ -100,9 +106,11 @@ func (f *quitDialog) ask(win fyne.Window) {
 		title = phrase.QuitRecordingTitle
 	} else if len(at.undelivered) > 0 || len(at.uploading) > 0 {
 		title = phrase.QuitEarly
+	} else if at.phones == 0 {
+		title = phrase.QuitKeeperTitle
 	}
 	f.words = kit.Paragraph(at.warning(), theme.SizeNameText, theme.ColorNameForeground, false)
-	f.autoQuit = at.phones == 0 && len(at.recorded) == 0 && len(at.uploading) == 0
+	f.autoQuit = at.phones == 0 && len(at.recorded) == 0 && len(at.uploading) == 0 && len(at.kept) == 0
 	body := kit.Column(-6, f.words)
 	if f.autoQuit {
 		body.Add(kit.Small(kit.Tr(phrase.QuitLater)))
@@ -157,6 +165,7 @@ func (s stakes) warning() string {
 	if len(s.undelivered) > 0 {
 		lines[len(lines)-1] += " " + kit.Tr(phrase.QuitUndelivered)
 	}
+	add(phrase.QuitKeeper, s.kept)
 	if s.phones > 0 {
 		lines = append(lines, kit.Tr(phrase.QuitPhones, locale.Args{"Count": kit.Lang().Number(uint64(s.phones))}))
 	}

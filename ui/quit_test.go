@@ -63,6 +63,16 @@ func TestOpenQuitDialogQuitsOnceMessagesAreDelivered(t *testing.T) {
 	}
 }
 
+func TestQuittingAsksOnAComputerThatKeepsAGroupGoing(t *testing.T) {
+	s := withUndelivered(t, false)
+	s.receive(2)
+	changeNode(s.node, func() { s.node.State.Rooms[0].KeptHere = true })
+	s.Until("the keeper", func() bool { return s.room(s.node.State.Rooms[0].ID).KeptHere })
+	if s.win.close(); s.closed || !s.Reads(phrase.QuitKeeperTitle) {
+		t.Errorf("closed %t, and the window says %q", s.closed, s.Words())
+	}
+}
+
 func TestQuitDialogOffersToStayInTray(t *testing.T) {
 	s := withUndelivered(t, true)
 	s.win.quit()

@@ -17,6 +17,8 @@ const (
 	KeepNoDirect         = "To hold the direct messages between members too, and to confirm the order, you must be an admin."
 	KeepDirectLater      = "It does not hold the direct messages between members yet, and keeps trying."
 	KeepOthers           = "Already kept going by {{.Names}}."
+	QuitKeeperTitle      = "Quit although the others rely on this computer?"
+	QuitKeeper           = "This computer keeps {{.Rooms}} going. While Tertulia is closed here, messages reach only members who are online together."
 	KeepOff              = "Turn off"
 	KeepOffAbout         = "Direct messages that wait here are deleted. Their senders still have them, and deliver them when they meet the recipients. Tertulia still starts when you log in, until you change that in the settings."
 	ReachedFromHomes     = "Other homes can reach this computer."

@@ -445,7 +445,7 @@ const (
 	LastToAll      = "Your last message has reached everybody."
 	LastToSome     = "Your last message has reached at least {{.Some}} of the {{.All}} others."
 	LastToNobody   = "No other person’s computer has your last message yet."
-	LastFileNone   = "Nobody has fully downloaded your last file yet."
+	LastFileNone   = "Nobody is known to have all of your last file yet."
 	OlderFileNone  = "Nobody has downloaded an earlier file of yours yet."
 	ReachSlow      = "The connection is slow. What you write may take a few seconds."
 	ReachSome      = "Members who are online get your messages at once. The others get them when they are back."
