@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -19,6 +20,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	"tertulia/p2p"
 	"tertulia/storage/datakey"
 )
 
@@ -104,6 +106,11 @@ func (n *Node) keeperMailboxConfig() Config {
 	}
 	for _, addr := range n.cfg.Listen {
 		cfg.Listen = append(cfg.Listen, listenPort.ReplaceAllString(addr, "/$1/0"))
+	}
+	// The port depends only on this device, so that a firewall's rule outlasts the mailbox's directory.
+	port := lowestPort + int(binary.BigEndian.Uint16(n.host.Device[:]))%(highestPort-lowestPort+1)
+	if p2p.CheckListen(p2p.Config{Port: port, Listen: cfg.Listen, Sockets: cfg.sockets}) == nil {
+		cfg.Port = port
 	}
 	return cfg
 }

@@ -244,3 +244,15 @@ func TestReadersReloadTheTicksWhenAKeeperEndsAfterARestart(t *testing.T) {
 		}
 	})
 }
+
+func TestKeeperHasTheSamePortWhenItIsTurnedOnAgain(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana", "Bob")[0]
+		first := ana.keepsGoing(chat.KeepOptions{On: true})
+		ana.keepsGoing(chat.KeepOptions{})
+		if second := ana.keepsGoing(chat.KeepOptions{On: true}); second.MailboxPort != first.MailboxPort {
+			t.Errorf("the port was %d, and is %d", first.MailboxPort, second.MailboxPort)
+		}
+	})
+}
