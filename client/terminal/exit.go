@@ -79,7 +79,7 @@ func unfetchedNotice(r *chat.Room) string {
 	if !r.Last.Mine || r.Last.File == nil || r.UndeliveredFiles == 0 {
 		return ""
 	}
-	return "No member has fully downloaded your file in " + r.Name + " yet. Leave the node running until somebody has."
+	return "No member is known to have all of your file in " + r.Name + " yet. Leave the node running until somebody has."
 }
 
 // unfinished returns nil if everything was done (with UntilFinal: is final), else an

@@ -107,7 +107,7 @@ func TestFileCommandWarnsToStayOnlineUntilAMemberHasTheFile(t *testing.T) {
 	p := sit(t, apitest.Serve(t, n), 100, 20)
 	p.until("lobby> ▮")
 	p.press("/file a.txt" + enter)
-	p.until("No member has fully downloaded a.txt yet. Stay online")
+	p.until("No member is known to have all of a.txt yet. Stay online")
 }
 
 func TestSendingDirectoryOrOversizedFileReportsError(t *testing.T) {

@@ -87,7 +87,7 @@ func TestPipedChatWarnsWhenAMemberWhoIsOnlineLacksTheFile(t *testing.T) {
 	for undelivered := range 2 {
 		change := func(r *chat.Room) { r.Online, r.Last.File, r.UndeliveredFiles = 2, &chat.File{}, undelivered }
 		got := answerTo(t, changedRooms{apitest.New(), change}, "hello")
-		if strings.Contains(got, "No member has fully downloaded your file in lobby") != (undelivered > 0) {
+		if strings.Contains(got, "No member is known to have all of your file in lobby") != (undelivered > 0) {
 			t.Errorf("with %d undelivered files: %s", undelivered, got)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 func uploadWarning(file string) (message, hint string) {
-	return fmt.Sprintf("No member has fully downloaded %s yet.", file),
+	return fmt.Sprintf("No member is known to have all of %s yet.", file),
 		"Stay online until somebody has downloaded the file."
 }
 
