@@ -11,8 +11,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/internal/web/webtest"
+	"tertulia/node/invite"
 )
 
 // forEachRelease runs a test with the program of each release. `make compat` builds them,
@@ -115,11 +117,22 @@ func lacks(place string, was, is any) (missing []string) {
 			missing = append(missing, lacks(fmt.Sprintf("%s[%d]", place, i), was[i], list[i])...)
 		}
 	default:
-		if was != is {
+		if withoutTicket(was) != withoutTicket(is) {
 			return []string{fmt.Sprintf("%s was %v, and is %v", place, was, is)}
 		}
 	}
 	return missing
+}
+
+// withoutTicket returns an invite as the releases print it while the search is off, and any other value unchanged.
+func withoutTicket(value any) any {
+	text, _ := value.(string)
+	link, err := invite.Parse(text, time.Time{})
+	if err != nil || text != link.String() {
+		return value
+	}
+	link.Ticket = ""
+	return link.String()
 }
 
 // A release writes rooms of both orders under a passphrase. The program under test opens
