@@ -9,6 +9,9 @@ const (
 	dailyBytes   = 14_000_000 // refill of the budget
 	burstBytes   = 3_000_000  // capacity of the budget, which is full at the start
 	serverFactor = 10         // multiplies both at a server
+	// maxDebtBytes is how far the budget can be overdrawn. It covers the steps that run at once, which are charged afterwards.
+	// More is forgiven, so that new invites cannot stop the search for members for long.
+	maxDebtBytes = 400_000
 )
 
 // The share of the budget that must be left for each kind of work, so that less important work stops first. Polling
@@ -37,7 +40,7 @@ func (b *budget) hasLeft(share float64) bool {
 	traffic := b.traffic()
 	b.used += float64(traffic-b.charged) / b.scale
 	b.used -= dailyBytes * time.Since(b.updated).Hours() / 24
-	b.used = min(max(b.used, 0), burstBytes)
+	b.used = min(max(b.used, 0), burstBytes+maxDebtBytes)
 	b.charged = traffic
 	b.updated = time.Now()
 	return b.used <= (1-share)*burstBytes

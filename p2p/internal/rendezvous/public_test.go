@@ -133,3 +133,20 @@ func TestAnnouncementFarFromItsTargetDoesNotCountAndIsRepeated(t *testing.T) {
 		}
 	})
 }
+
+func TestSearchKeepsToItsDailyRateWhileTheBudgetIsUsedUp(t *testing.T) {
+	playInPublic(t, 58, 1, func(w *world) {
+		var channels []Channel
+		for n := range byte(favourites) {
+			channels = append(channels, member(2+n))
+		}
+		a := w.start(1, plain)
+		a.budget.hasLeft(0) // starts the budget's clock
+		a.punchBytes.Add(burstBytes)
+		a.SetChannels(channels)
+		time.Sleep(2 * time.Hour)
+		if sent := a.traffic() - burstBytes; sent > dailyBytes/12+maxDebtBytes {
+			w.Errorf("%d bytes in two hours", sent)
+		}
+	})
+}
