@@ -1,7 +1,9 @@
 package node
 
 import (
+	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -285,6 +287,30 @@ func TestDeviceThatAPupilLinksInAContinuedClassIsToldToAskForAnInvite(t *testing
 		time.Sleep(meetingTime)
 		if w := laptop.state(successor.ID).Waiting; w.Reason != chat.WaitRevoked {
 			t.Errorf("the laptop waits for %+v", w)
+		}
+	})
+}
+
+func TestErrorForAnEarlierMessageNamesItsIDInTheSuccessor(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana", "Bob")[0]
+		for range 20 { // more entries than the successors get
+			ana.tell("filler")
+		}
+		id := ana.tell("first")
+		ana.continues()
+		ana.continues()
+		hintFor := func(id string) string {
+			_, err := ana.Info(t.Context(), lobby, id)
+			refusal, _ := errors.AsType[*chat.Error](err)
+			return refusal.Hint
+		}
+		if shown := ana.withText("first").ID; !strings.Contains(hintFor(id), shown) {
+			t.Errorf("the hint %q lacks %s", hintFor(id), shown)
+		}
+		if hint := hintFor(id + "00"); hint != "" {
+			t.Errorf("the hint for a message that never existed is %q", hint)
 		}
 	})
 }

@@ -156,10 +156,12 @@ func (h *History) Row(ctx context.Context, r *replica.Room, id string) (storage.
 		if !errors.Is(err, storage.ErrNotFound) {
 			return row, err
 		}
-	}
-	if old := h.rooms.Predecessor(r.ID); old != nil {
-		return storage.Row{}, errNoMessage(r, id).WithHint("For a message from before the conversation was continued, use the id %s.",
-			earlier.ID(id, old.ID.String()))
+		for _, old := range h.rooms.Predecessors(r) {
+			if _, err := h.host.Store.Find(ctx, old.ID, tag, seq); err == nil {
+				return storage.Row{}, errNoMessage(r, id).
+					WithHint("For a message from before the conversation was continued, use the id %s.", earlier.ID(id, old.ID.String()))
+			}
+		}
 	}
 	return storage.Row{}, errNoMessage(r, id)
 }
