@@ -26,6 +26,6 @@ type Keeping struct {
 	Others      []string  // the titles of the other keepers
 	// SettlesLater means that Settles takes effect only once most of the current voters have been online together.
 	SettlesLater bool
-	// MailboxPort is the TCP and UDP port of the mailbox, with HoldsDirect.
+	// MailboxPort is the TCP and UDP port on which the keeper's mailbox listens. It is 0 unless HoldsDirect is set.
 	MailboxPort int
 }

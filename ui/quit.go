@@ -110,7 +110,9 @@ func (f *quitDialog) ask(win fyne.Window) {
 		title = phrase.QuitKeeperTitle
 	}
 	f.words = kit.Paragraph(at.warning(), theme.SizeNameText, theme.ColorNameForeground, false)
-	f.autoQuit = at.phones == 0 && len(at.recorded) == 0 && len(at.uploading) == 0 && len(at.kept) == 0
+	servesOthers := at.phones > 0 || len(at.kept) > 0
+	hasUnsentFiles := len(at.recorded) > 0 || len(at.uploading) > 0
+	f.autoQuit = !servesOthers && !hasUnsentFiles
 	body := kit.Column(-6, f.words)
 	if f.autoQuit {
 		body.Add(kit.Small(kit.Tr(phrase.QuitLater)))

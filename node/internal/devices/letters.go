@@ -66,7 +66,8 @@ func (ds *Devices) linkFor(ctx context.Context, b devicebook.Book, d ordering.De
 	}
 	_, removable := b.Consent(d, ds.host.Device)
 	v := r.View()
-	if !removable || v.Leaving || ds.mustCopy(v, d) || v.Former(d) { // a former member rejoins only at its own request
+	mayInvite := removable && !v.Leaving && !ds.mustCopy(v, d)
+	if !mayInvite || v.Former(d) { // a former member rejoins only at its own request
 		return ""
 	}
 	link, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(b.NameOf(d), "?"))

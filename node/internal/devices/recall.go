@@ -45,7 +45,9 @@ func (ds *Devices) recallClaimed(ctx context.Context) (errs error) {
 		for d, claimant := range v.Claimants {
 			book := ds.Book()
 			isInBook := book.NameOf(d) != "" || book.WasRemoved(d)
-			if claimant == ds.host.Device && !isInBook && v.Inside() && v.Names[d] != "" {
+			isForgotten := claimant == ds.host.Device && !isInBook
+			wasAdmitted := v.Names[d] != ""
+			if isForgotten && wasAdmitted && v.Inside() {
 				errs = errors.Join(errs, ds.linkAgain(ctx, d, v.Names[d]))
 			}
 		}

@@ -22,7 +22,9 @@ func (f *Follower) passOfferOn(old, successor *replica.Room) {
 	for d, peer := range f.host.Connections.Unaware(successor.ID) {
 		_, isExcludedLater := old.View().ExcludedLater[d]
 		isRemovedSince := isExcludedLater && !old.View().Legacy.HasRemoved(d)
-		isConcerned := v.Member[d] && !v.Bars(d) || isRemovedSince || slices.Contains(offer.Without, d)
+		mayFollow := v.Member[d] && !v.Bars(d)
+		isLeftBehind := slices.Contains(offer.Without, d)
+		isConcerned := mayFollow || isRemovedSince || isLeftBehind
 		at := deviceIn{successor.ID, d}
 		if f.informed[at] == peer.Session || !isConcerned {
 			continue

@@ -29,7 +29,8 @@ func (l *Legacy) Digest() [8]byte {
 	return [8]byte(sum[:])
 }
 
-// Matches reports whether an offer has the same settings and administrators. Devices that have gone since do not count.
+// Matches reports whether the author of o knew the same settings and administrators as l has. It ignores the devices that have
+// left or were removed since the offer.
 func (l *Legacy) Matches(o *Offer) bool {
 	for i, d := range o.Kept {
 		m, isKnown := l.Member(d)

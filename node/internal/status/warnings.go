@@ -49,10 +49,11 @@ func (rp *Reporter) warnings(s *chat.Status) (all []chat.Warning) {
 
 // lacksRelay reports whether the node needs a configured relay, and has had the time to reach one in vain.
 func (rp *Reporter) lacksRelay() bool {
-	if !rp.UsesRelay || rp.host.Since(rp.Started) < relayPatience || rp.host.Net.Offline() || rp.host.Net.OpenToInternet() {
+	if !rp.UsesRelay {
 		return false
 	}
-	return !rp.hasRelayedAddr()
+	hasTried := rp.host.Since(rp.Started) >= relayPatience && !rp.host.Net.Offline()
+	return hasTried && !rp.host.Net.OpenToInternet() && !rp.hasRelayedAddr()
 }
 
 func (rp *Reporter) hasRelayedAddr() bool {
