@@ -1,9 +1,11 @@
 package node
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 )
@@ -190,5 +192,30 @@ func TestNodeIsNotFlaggedAsNamesakeOfItsOwnBot(t *testing.T) {
 				return len(m.People) == 1 && m.People[0].Bot && m.Title == "carla" && m.Namesake() == ""
 			})
 		})
+	})
+}
+
+func TestLinkedDeviceWarnsOfTheSameNamesakeWhicheverRoomItGetsFirst(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		club := bob.create("club")
+		imitator := start(t, loopback(t, "imitator"))
+		called(map[*rig]string{imitator: "Ana"})
+		must(imitator.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{Room: club.ID})))(t)
+		bob.untilWarned(chat.WarnName)
+		time.Sleep(meetingTime)
+		switchOff(ana, imitator)
+
+		for i := range 4 {
+			laptop := bob.linkNew(fmt.Sprint("laptop", i))
+			time.Sleep(meetingTime)
+			laptop.expectWarned("the original")
+			if w := laptop.untilWarned(chat.WarnName); w.RoomID != club.ID {
+				t.Errorf("the warning is %+v", w)
+			}
+			switchOff(laptop)
+		}
 	})
 }

@@ -68,20 +68,11 @@ func (as *acquaintances) Remember(room ordering.RoomID, self ordering.DeviceKey,
 	}
 }
 
-// NamesakeOf returns the previously known person whom person could impersonate by using name, or the zero
-// key. It prefers a local person, then a verified one. Reclaiming one's own name from an imitator does not
-// count.
-//
-// together is the room being joined, if any. Its authors all arrive at once and were there first, so they
-// imitate neither each other nor a local person.
-func (as *acquaintances) NamesakeOf(
-	person ordering.PersonKey,
-	name string,
-	together ordering.RoomID,
-) (of ordering.PersonKey) {
+// seenFirstAs returns another person whom this device has seen under a name with the given outline, or the zero key. It prefers
+// a local person, then a verified one. Reclaiming one's own name from an imitator does not count.
+func (as *acquaintances) seenFirstAs(person ordering.PersonKey, outline string, together ordering.RoomID) (of ordering.PersonKey) {
 	as.mu.RLock()
 	defer as.mu.RUnlock()
-	outline := lookalike.Outline(name)
 	if outline == "" { // names made only of symbols are not compared
 		return of
 	}

@@ -94,6 +94,9 @@ const (
 	ChoiceAccepted = "accepted" // has the value [Chosen] once the person has accepted a room's request
 	ChoiceMailbox  = "mailbox"  // a mailbox's mode of use and its link
 	ChoiceFollowed = "followed" // the id of the room from which the person has followed to this one
+	// ChoiceNamesake has the earlier person whose name a person has taken, and that name's outline. It is written when a device is
+	// linked, because that device fetches all rooms at once and cannot tell who came first.
+	ChoiceNamesake = "namesake"
 	// ChoiceLateRefusal has the value [Chosen] if the person refused a room's request after accepting it on another device.
 	ChoiceLateRefusal = "laterefusal"
 
