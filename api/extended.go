@@ -28,6 +28,7 @@ func (s extendedService) ContinueRoom(
 		Without:   req.Msg.GetWithout(),
 		Notice:    req.Msg.GetNotice(),
 		LostSince: schema.ChatTime(req.Msg.GetLostSinceUnixMs()),
+		Preview:   req.Msg.GetPreview(),
 	}
 	room, err := s.node.ContinueRoom(ctx, o)
 	return connect.NewResponse(&pb.ContinueRoomResponse{Room: schema.Room(room)}), err

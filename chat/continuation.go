@@ -22,6 +22,8 @@ type ContinueOptions struct {
 	// With WarnRemovedCreator, the creator's computer is left behind too. Without other computers, the zero time then means the
 	// first change that the warning is about.
 	LostSince time.Time
+	// Preview changes nothing. The result is then the room itself, and its only offer is the one that would be made.
+	Preview bool
 }
 
 // Offer is a member's offer to continue a room in a successor.

@@ -17,7 +17,7 @@ type Device struct {
 	PeerID string
 	Self   bool
 	Online bool
-	Linked time.Time // zero for a device that was never linked
+	Linked time.Time // zero for a device that was never linked, or that this node knows only from a group
 	// Groups says how many of the user's groups the device has fetched, as far as this node knows.
 	Groups Progress
 }

@@ -22,6 +22,8 @@ type Waiting struct {
 	// Recorded, with WaitInviters, means that a member or a mailbox has stored this device's request to join. The request
 	// then outlives the invite.
 	Recorded bool
+	// Unfollowed, with WaitNobody in a successor, means that a member is online, but has yet to follow the offer.
+	Unfollowed bool
 }
 
 // WaitReason says what is wrong.

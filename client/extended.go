@@ -14,7 +14,13 @@ var _ capability.Extended = (*Client)(nil)
 // ContinueRoom creates a successor of a group, offers it to all members but those in o.Without, and follows it. It returns
 // the successor.
 func (c *Client) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.Room, error) {
-	request := &pb.ContinueRoomRequest{Room: o.Room, Without: o.Without, Notice: o.Notice, LostSinceUnixMs: schema.UnixMS(o.LostSince)}
+	request := &pb.ContinueRoomRequest{
+		Room:            o.Room,
+		Without:         o.Without,
+		Notice:          o.Notice,
+		LostSinceUnixMs: schema.UnixMS(o.LostSince),
+		Preview:         o.Preview,
+	}
 	reply, err := call(ctx, c.extended.ContinueRoom, request)
 	return schema.ChatRoom(reply.GetRoom()), orTooOld(err, schema.ErrTooOld)
 }

@@ -12,6 +12,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/capability"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
@@ -37,6 +38,11 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 	offer, legacy, err := n.planOffer(ctx, old, o)
 	if err != nil {
 		return chat.Room{}, err
+	}
+	if o.Preview {
+		room, err := n.history.RoomOf(ctx, old)
+		room.Offers = []chat.Offer{v.Summary(&offer)}
+		return room, err
 	}
 	name, err := n.people.Person(ctx, "")
 	if err != nil {
@@ -66,7 +72,7 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 	if err := successor.Retitle(ctx); err != nil { // it is known as a successor only now
 		return chat.Room{}, err
 	}
-	link := successorLink(old, successor.ID, n.host.Device)
+	link := successorLink(old, &offer, legacy.Name)
 	notice := cmp.Or(strings.TrimSpace(o.Notice), defaultNotice(v, offer.Without))
 	if _, err := n.Send(ctx, chat.Draft{Room: old.ID.String(), Username: name, Text: notice + "\n" + link}); err != nil {
 		old.Log.Warn("could not announce the successor to members with earlier versions", "err", err)
@@ -136,6 +142,9 @@ func (n *Node) roomToContinue(ctx context.Context, ref string) (*replica.Room, e
 	case !v.Inside() && n.rooms.Predecessor(r.ID) != nil && v.Meta.State == string(chat.Joining):
 		return nil, chat.Errorf(chat.CodeBusy, "This computer has followed an offer to continue %s, and is still waiting to join.", v.Meta.Name).
 			WithHint("To return to the earlier conversation and make your own offer, leave this one first.")
+	case v.Removed:
+		return nil, chat.Errorf(chat.CodeForbidden, "This computer was removed from %s, so it cannot make an offer.", v.Meta.Name).
+			WithHint("If a lost computer has removed it, ask a remaining member to continue the room with the time of the loss.")
 	case !v.Inside():
 		return nil, r.WhyClosed(ctx)
 	}
@@ -213,7 +222,11 @@ func (n *Node) prepareSuccessor(ctx context.Context, old, successor *replica.Roo
 		return err
 	}
 	for _, d := range n.decisionsToRepeat(v, offer, legacy, barred) {
-		entry, err := successor.AdminEntry(ctx, d, 0, nil)
+		purpose := clientid.None
+		if d.Deed == ordering.Expel && !slices.Contains(offer.Without, d.Device) {
+			purpose = clientid.Repeated
+		}
+		entry, err := successor.AdminEntryFor(ctx, purpose, d)
 		if err == nil {
 			err = successor.WriteAndWait(ctx, entry)
 		}

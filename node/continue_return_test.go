@@ -89,11 +89,16 @@ func TestMemberWhoIsRemovedFromTheSuccessorBeforeFollowingLearnsOfThat(t *testin
 		time.Sleep(meetingTime)
 		switchOn(cid)
 		cid.untilOffers(1)
+		old := cid.state(lobby).ID
 		must(cid.FollowRoom(t.Context(), lobby, successor.ID))(t)
 		cid.untilState(successor.ID, chat.Failed)
 		if w := cid.state(successor.ID).Waiting; w.Reason != chat.WaitRemoved {
 			t.Errorf("the reason is %+v", w)
 		}
+		cid.until("the offer excludes him", func() bool {
+			offers := cid.state(old).Offers
+			return len(offers) == 1 && !offers[0].Included
+		})
 	})
 }
 

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"testing"
@@ -211,6 +212,38 @@ func TestSecondReturnOnTheSameComputerIsNotCalledAnotherDevice(t *testing.T) {
 			if last := joins[len(joins)-1]; last.Change.OwnDevice {
 				t.Errorf("the last return is shown as another device: %+v", last)
 			}
+		})
+	})
+}
+
+func TestDeviceThatItsOwnerRemovesFromOneGroupIsNotSaidToBeUnlinked(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana", "Bob")[0]
+		tablet := ana.linkNew("tablet")
+		time.Sleep(meetingTime)
+		ana.expel(tablet)
+		time.Sleep(meetingTime)
+		if w := tablet.state(lobby).Waiting; w.Reason != chat.WaitRemoved || w.Unlinked {
+			t.Errorf("the tablet waits for %+v", w)
+		}
+		ana.succeeds(ana.RemoveDevice(t.Context(), "tablet"))
+		tablet.until("it is unlinked", tablet.devices.Removed)
+	})
+}
+
+func TestLargeFileInNotesIsCopiedToALinkedDevice(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana", "Bob")[0]
+		notes, _ := ana.writeTo("", "milk")
+		laptop := ana.linkNew("laptop")
+		laptop.untilDirect(chat.NotesName, "", "milk")
+		file := must(ana.AddFile(t.Context(), "scan.bin", bytes.NewReader(randomBytes(chat.DefaultFetchBelow)), chat.FileOptions{}))(t)
+		must(ana.Send(t.Context(), chat.Draft{Room: notes, File: file}))(t)
+		laptop.until("it has the file", func() bool {
+			last := laptop.state(notes).Last
+			return last.File != nil && last.File.State == chat.FileHere
 		})
 	})
 }

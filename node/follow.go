@@ -69,7 +69,7 @@ func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Of
 			}
 		}
 	}
-	if _, err := n.useInvite(ctx, successorLink(old, offer.Successor, offer.By)); err != nil {
+	if _, err := n.useInvite(ctx, successorLink(old, offer, v.Meta.Name)); err != nil {
 		return chat.Room{}, err
 	}
 	if err := n.devices.Rejoined(ctx, offer.Successor); err != nil {
@@ -85,15 +85,14 @@ func isOffered(old, successor *roomview.View) bool {
 
 // successorLink returns the link with which a device that was admitted in advance asks for a successor. Its secret
 // belongs to no invite, so it admits nobody.
-func successorLink(old *replica.Room, successor ordering.RoomID, creator ordering.DeviceKey) string {
-	v := old.View()
+func successorLink(old *replica.Room, offer *roomview.Offer, name string) string {
 	l := invite.Link{
-		Room:   successor,
-		Name:   v.Meta.Name,
-		Secret: successorSecret(old.ID, successor),
-		Peers:  []invite.Peer{{Device: creator}},
+		Room:   offer.Successor,
+		Name:   name,
+		Secret: successorSecret(old.ID, offer.Successor),
+		Peers:  []invite.Peer{{Device: offer.By}},
 	}
-	for _, b := range v.Mailboxes {
+	for _, b := range old.View().Mailboxes {
 		if !b.Former {
 			l.Peers = append(l.Peers, invite.Peer{Device: b.Device})
 		}
@@ -194,20 +193,36 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 			room.Offers = slices.Concat(n.withJoinedIncluded(old.View(), old.View().Room.Offers), room.Offers)
 		}
 	}
+	if len(room.Continues) > 0 && room.Waiting.Reason == chat.WaitNobody {
+		room.Waiting.Unfollowed = n.hasConnectedMember(r.View())
+	}
 	unanswered := []chat.WaitReason{chat.WaitAdmission, chat.WaitInviters, chat.WaitMember}
 	if len(room.Continues) > 0 && room.State == chat.Joining && slices.Contains(unanswered, room.Waiting.Reason) {
 		room.Waiting = chat.Waiting{Reason: chat.WaitFollower}
 	}
 }
 
+// hasConnectedMember reports whether another member of a room is connected, even if it does not share the room.
+func (n *Node) hasConnectedMember(v *roomview.View) bool {
+	for d := range v.Member {
+		if d != n.host.Device && !v.Bars(d) && !n.host.Connections.Silent(d) {
+			return true
+		}
+	}
+	return false
+}
+
 // withJoinedIncluded returns a copy of the offers in old. Once this device has joined a successor by an invite, its offer
-// includes this device and all other members of that successor.
+// includes this device and all other members of that successor. The offer of a successor that has removed this device excludes it.
 func (n *Node) withJoinedIncluded(old *roomview.View, offers []chat.Offer) []chat.Offer {
 	offers = slices.Clone(offers)
 	for i := range offers {
 		o := &offers[i]
 		id, _ := devicebook.ID(o.Successor)
 		successor := n.rooms.Room(id)
+		if successor != nil && successor.View().Room.Waiting.Reason == chat.WaitRemoved {
+			o.Included = false
+		}
 		if !isInside(successor) {
 			continue
 		}

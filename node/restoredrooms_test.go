@@ -405,3 +405,22 @@ func TestRestoredDeviceCanRemoveOneThatItLinkedAfterTheBackup(t *testing.T) {
 		}
 	})
 }
+
+func TestRestoredDeviceListsOneThatAnotherDeviceHasLinkedAfterTheBackup(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Bob", "Ana")[1]
+		tablet := ana.linkNew("tablet")
+		time.Sleep(meetingTime)
+		backup := ana.backup()
+		switchOff(ana)
+		laptop := tablet.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(tablet, laptop)
+		ana = ana.restoredFrom(backup)
+		ana.until("it lists the laptop", func() bool { return len(must(ana.Devices(t.Context()))(t)) == 3 })
+		if err := ana.RemoveDevice(t.Context(), "laptop"); chat.CodeOf(err) != chat.CodeForbidden {
+			t.Errorf("removing it gives %v", err)
+		}
+	})
+}

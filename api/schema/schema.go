@@ -717,31 +717,33 @@ func waiting(w chat.Waiting) *pb.Waiting {
 		return nil
 	}
 	return &pb.Waiting{
-		Reason:   string(w.Reason),
-		Members:  w.Members,
-		Index:    w.Index,
-		Enough:   int64(w.Enough),
-		Away:     w.Away,
-		Unlinked: w.Unlinked,
-		Restored: w.Restored,
-		Recorded: w.Recorded,
-		Removed:  w.Removed,
-		Former:   w.Former,
+		Reason:     string(w.Reason),
+		Members:    w.Members,
+		Index:      w.Index,
+		Enough:     int64(w.Enough),
+		Away:       w.Away,
+		Unlinked:   w.Unlinked,
+		Restored:   w.Restored,
+		Recorded:   w.Recorded,
+		Removed:    w.Removed,
+		Former:     w.Former,
+		Unfollowed: w.Unfollowed,
 	}
 }
 
 func chatWaiting(w *pb.Waiting) chat.Waiting {
 	return chat.Waiting{
-		Reason:   chat.WaitReason(w.GetReason()),
-		Members:  w.GetMembers(),
-		Index:    w.GetIndex(),
-		Enough:   int(w.GetEnough()),
-		Away:     w.GetAway(),
-		Unlinked: w.GetUnlinked(),
-		Restored: w.GetRestored(),
-		Recorded: w.GetRecorded(),
-		Removed:  w.GetRemoved(),
-		Former:   w.GetFormer(),
+		Reason:     chat.WaitReason(w.GetReason()),
+		Members:    w.GetMembers(),
+		Index:      w.GetIndex(),
+		Enough:     int(w.GetEnough()),
+		Away:       w.GetAway(),
+		Unlinked:   w.GetUnlinked(),
+		Restored:   w.GetRestored(),
+		Recorded:   w.GetRecorded(),
+		Removed:    w.GetRemoved(),
+		Former:     w.GetFormer(),
+		Unfollowed: w.GetUnfollowed(),
 	}
 }
 

@@ -43,6 +43,7 @@ const (
 	MailboxKeeper Purpose = "tertulia/keeper/" // a direct conversation starts or stops using the mailbox of a group's keeper
 	MailboxMoved  Purpose = "tertulia/moved/"  // a mailbox of the room has new addresses
 	Lapsed        Purpose = "tertulia/lapsed/" // a rule ends because the last administrator leaves or steps down
+	Repeated      Purpose = "tertulia/again/"  // a successor repeats a removal from the room that it continues
 	Merged        Purpose = "tertulia/merged/" // a timer applies only to a message that moves from another room
 )
 
@@ -98,6 +99,7 @@ var rules = []rule{
 	{MailboxKeeper, ordering.LineDecision, isAny},
 	{MailboxMoved, ordering.LineDecision, isAny},
 	{Lapsed, ordering.LineDecision, isAny},
+	{Repeated, ordering.LineDecision, isAny},
 	{Merged, ordering.LineDecision, isAny},
 	{RoomProfile, ordering.LinePortrait, isAny},
 	{JoinRequest, ordering.LinePortrait, isAny},

@@ -2342,7 +2342,9 @@ type Waiting struct {
 	// If they have not, their return makes nothing final.
 	Former []string `protobuf:"bytes,9,rep,name=former,proto3" json:"former,omitempty"`
 	// For reason `inviters`: a member or a mailbox has stored the request to join, which then outlives the invite.
-	Recorded      bool `protobuf:"varint,10,opt,name=recorded,proto3" json:"recorded,omitempty"`
+	Recorded bool `protobuf:"varint,10,opt,name=recorded,proto3" json:"recorded,omitempty"`
+	// For reason `nobody`, in a room that continues another: a member is online, but has yet to follow the offer.
+	Unfollowed    bool `protobuf:"varint,11,opt,name=unfollowed,proto3" json:"unfollowed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2443,6 +2445,13 @@ func (x *Waiting) GetFormer() []string {
 func (x *Waiting) GetRecorded() bool {
 	if x != nil {
 		return x.Recorded
+	}
+	return false
+}
+
+func (x *Waiting) GetUnfollowed() bool {
+	if x != nil {
+		return x.Unfollowed
 	}
 	return false
 }
@@ -3097,8 +3106,10 @@ type ContinueRoomRequest struct {
 	// Since when somebody else may have the computers in without. Their edits, votes, removals and changes of
 	// settings since then are undone. 0 means now.
 	LostSinceUnixMs int64 `protobuf:"varint,4,opt,name=lost_since_unix_ms,json=lostSinceUnixMs,proto3" json:"lost_since_unix_ms,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// Changes nothing. The response then has the room itself, and its only offer is the one that would be made.
+	Preview       bool `protobuf:"varint,5,opt,name=preview,proto3" json:"preview,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ContinueRoomRequest) Reset() {
@@ -3157,6 +3168,13 @@ func (x *ContinueRoomRequest) GetLostSinceUnixMs() int64 {
 		return x.LostSinceUnixMs
 	}
 	return 0
+}
+
+func (x *ContinueRoomRequest) GetPreview() bool {
+	if x != nil {
+		return x.Preview
+	}
+	return false
 }
 
 type ContinueRoomResponse struct {
@@ -17877,7 +17895,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05moved\x18\t \x01(\bR\x05moved\x12\x16\n" +
 	"\x06lapsed\x18\n" +
 	" \x01(\bR\x06lapsed\x12\x16\n" +
-	"\x06keeper\x18\v \x01(\bR\x06keeper\"\x83\x02\n" +
+	"\x06keeper\x18\v \x01(\bR\x06keeper\"\xa3\x02\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +
@@ -17889,7 +17907,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aremoved\x18\b \x01(\bR\aremoved\x12\x16\n" +
 	"\x06former\x18\t \x03(\tR\x06former\x12\x1a\n" +
 	"\brecorded\x18\n" +
-	" \x01(\bR\brecorded\"2\n" +
+	" \x01(\bR\brecorded\x12\x1e\n" +
+	"\n" +
+	"unfollowed\x18\v \x01(\bR\n" +
+	"unfollowed\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
 	"\x04want\x18\x02 \x01(\x04R\x04want\"\x82\r\n" +
@@ -17957,12 +17978,13 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aunlinks\x18\b \x03(\tR\aunlinks\x12\x1a\n" +
 	"\bdisputed\x18\t \x01(\bR\bdisputed\x12\x1b\n" +
 	"\tfollow_on\x18\n" +
-	" \x01(\tR\bfollowOn\"\x88\x01\n" +
+	" \x01(\tR\bfollowOn\"\xa2\x01\n" +
 	"\x13ContinueRoomRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x18\n" +
 	"\awithout\x18\x02 \x03(\tR\awithout\x12\x16\n" +
 	"\x06notice\x18\x03 \x01(\tR\x06notice\x12+\n" +
-	"\x12lost_since_unix_ms\x18\x04 \x01(\x03R\x0flostSinceUnixMs\"A\n" +
+	"\x12lost_since_unix_ms\x18\x04 \x01(\x03R\x0flostSinceUnixMs\x12\x18\n" +
+	"\apreview\x18\x05 \x01(\bR\apreview\"A\n" +
 	"\x14ContinueRoomResponse\x12)\n" +
 	"\x04room\x18\x01 \x01(\v2\x15.tertulia.v1.RoomInfoR\x04room\"E\n" +
 	"\x11FollowRoomRequest\x12\x12\n" +

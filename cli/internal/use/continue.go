@@ -53,7 +53,7 @@ A computer of your own that you leave behind is also removed from your devices.`
 		}
 		o := chat.ContinueOptions{Room: room, Without: without, LostSince: since}
 		if !sure {
-			return previewContinuing(ctx, c, &o)
+			return previewContinuing(ctx, c, o)
 		}
 		successor, err := c.ContinueRoom(ctx, o)
 		if err != nil {
@@ -79,51 +79,29 @@ func tellOfLeftOutGuests(ctx context.Context, env command.Env, c *client.Client,
 }
 
 // previewContinuing returns the error that says what the command would do with --yes.
-func previewContinuing(ctx context.Context, c *client.Client, o *chat.ContinueOptions) error {
-	room, err := c.Room(ctx, o.Room)
+func previewContinuing(ctx context.Context, c *client.Client, o chat.ContinueOptions) error {
+	o.Preview = true
+	room, err := c.ContinueRoom(ctx, o)
 	if err != nil {
 		return err
 	}
-	if room.Private() {
-		return chat.Errorf(chat.CodeForbidden, "%s is not a group, so nobody can continue it in a new room.", room.Name)
-	}
-	if room.Waiting.Reason == chat.WaitRemoved {
-		return chat.Errorf(chat.CodeForbidden, "This computer was removed from %s, so it cannot make an offer.", room.Name).
-			WithHint("If a lost computer has removed it, ask a remaining member to continue the room with --lost-since.")
-	}
-	members, err := c.Members(ctx, o.Room)
-	if err != nil {
-		return err
-	}
-	var names []string
-	for _, name := range o.Without {
-		called := chat.MembersCalled(members, name)
-		if len(called) == 0 {
-			return chat.Errorf(chat.CodeNotFound, "The room has no member %q.", name).
-				WithHint("`tertulia members ROOM` lists the members.")
-		}
-		for _, m := range called {
-			names = append(names, fmt.Sprintf("%s (node %s)", m.Title, m.Name))
-		}
-	}
-	who := "without " + words.List(names) + ". "
+	offer := &room.Offers[0]
+	sentences := []string{"This would offer to continue the room in a new one, " + words.WhoContinues(offer)}
 	switch {
-	case len(names) == 0 && hasRemovedCreator(ctx, c, o.Room):
-		who = "without the changes that the removed computer of its creator has made, and without whoever that computer has let in."
-	case len(names) == 0:
-		who = "with all members."
+	case len(o.Without) == 0 && hasRemovedCreator(ctx, c, o.Room):
+		sentences = append(sentences, "The changes that the removed computer of its creator has made are undone.")
+	case len(o.Without) == 0:
 	case o.LostSince.IsZero():
-		who += "What was done there until now stays valid, unless you give the time of the loss with --lost-since."
+		sentences = append(sentences, "What was done there until now stays valid, unless you give the time of the loss with --lost-since.")
 	default:
-		who += words.LostSince(o.LostSince) + " Its edits, votes, removals and changes of settings since then are undone. " +
-			"Whoever has joined through it since then is left out too, even with another member's invite. " +
-			"A message that it has deleted may be gone for good."
+		sentences = append(sentences, "The lost computer's edits, votes, removals and changes of settings since then are undone.",
+			"Whoever has joined through it since then is left out, even with another member's invite.",
+			"A message that it has deleted may be gone for good.")
 	}
-	if devices, _ := c.Devices(ctx); len(devices) > 1 && len(names) > 0 { // the preview does not depend on this list
-		who += " A computer of your own that you leave behind is also removed from your devices."
+	if len(offer.Unlinks) > 0 {
+		sentences = append(sentences, "It would also remove "+words.List(offer.Unlinks)+" from your devices.")
 	}
-	return chat.Errorf(chat.CodeInvalid, "This would offer to continue the room in a new one, %s", who).
-		WithHint("To make the offer, add --yes.")
+	return chat.Errorf(chat.CodeInvalid, "%s", strings.Join(sentences, " ")).WithHint("To make the offer, add --yes.")
 }
 
 // hasRemovedCreator reports whether a room has the warning chat.WarnRemovedCreator.

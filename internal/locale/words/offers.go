@@ -19,16 +19,7 @@ func Offer(o *chat.Offer) string {
 	if !o.Included {
 		return o.By + " continues the room in a new one, without this computer."
 	}
-	who := "with all members."
-	if len(o.LeftOut) > 0 {
-		who = "without " + List(o.LeftOut) + "."
-	}
-	if !o.LostSince.IsZero() {
-		who += " " + LostSince(o.LostSince)
-	}
-	if len(o.Removed) > 0 {
-		who += " It includes " + List(o.Removed) + ", who had been removed since then."
-	}
+	who := WhoContinues(o)
 	if len(o.Unlinks) > 0 {
 		who += " Following also removes " + List(o.Unlinks) + " from your devices."
 	}
@@ -42,9 +33,19 @@ func Offer(o *chat.Offer) string {
 	return o.By + " offers to continue the room in a new one, " + who
 }
 
-// LostSince says what the time of a loss means.
-func LostSince(t time.Time) string {
-	return "The lost computer is not trusted from " + zone.Local(t).Format(time.DateTime) + " on."
+// WhoContinues ends a sentence about an offer with who takes part, and adds the time of the loss.
+func WhoContinues(o *chat.Offer) string {
+	who := "with all members."
+	if len(o.LeftOut) > 0 {
+		who = "without " + List(o.LeftOut) + "."
+	}
+	if !o.LostSince.IsZero() {
+		who += " The lost computer is not trusted from " + zone.Local(o.LostSince).Format(time.DateTime) + " on."
+	}
+	if len(o.Removed) > 0 {
+		who += " The new room includes " + List(o.Removed) + ", who had been removed since then."
+	}
+	return who
 }
 
 // WithoutCreator is the advice for a repair that only the creator's computer can make. It starts with a space.

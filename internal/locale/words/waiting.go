@@ -28,6 +28,9 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitAlone:
 		return fmt.Sprintf("Nobody else is here. Invite somebody: tertulia invite --room %.12s", room)
 	case chat.WaitNobody:
+		if w.Unfollowed {
+			return "Nobody who has followed the offer is online. Your messages are saved, and each member gets them after following."
+		}
 		return nobodyOnline
 	case chat.WaitReturn:
 		return waitingForReturn(room, w)

@@ -92,9 +92,11 @@ func (s Set) Device(device chat.Device) Action {
 		a.Below += s.groupsText(device)
 		return a
 	}
-	now := s.Now()
-	linked := s.Lang.Time(device.Linked.In(now.Location()), now)
-	a.Below = s.presence(device.Online) + " · " + s.Lang.Tr(phrase.DeviceSince, locale.Args{"When": linked})
+	a.Below = s.presence(device.Online)
+	if now := s.Now(); !device.Linked.IsZero() {
+		linked := s.Lang.Time(device.Linked.In(now.Location()), now)
+		a.Below += " · " + s.Lang.Tr(phrase.DeviceSince, locale.Args{"When": linked})
+	}
 	a.Below += s.groupsText(device)
 	title := s.Lang.Tr(phrase.DeviceRemove, named(device.Name))
 	remove := func(ctx context.Context) error { return s.Node.RemoveDevice(ctx, device.PeerID) }

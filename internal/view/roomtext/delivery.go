@@ -103,6 +103,8 @@ func DeliveryText(lang locale.Language, r *chat.Room) string {
 		text = phrase.WaitConsent
 	case r.Kind == chat.Direct:
 		text = phrase.WaitOther
+	case r.Waiting.Unfollowed:
+		text = phrase.WaitUnfollowed
 	case waitsForOthers(r) && !hasClock: // a removal or a reaction has no clock beside it
 		text = phrase.WaitChange
 	}

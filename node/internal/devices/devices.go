@@ -9,7 +9,6 @@ import (
 	"crypto/ed25519"
 	"crypto/rand"
 	"crypto/subtle"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -149,6 +148,7 @@ func (ds *Devices) Edit(ctx context.Context, change func(b devicebook.Book, now 
 	ds.wakeup.Wake()
 	if !slices.Equal(b.Linked(), old.Linked()) {
 		ds.node.MembersChanged()
+		ds.host.Go(ds.refreshClosedRooms)
 	}
 	ds.host.Notify(chat.Changes{Node: true})
 	return nil
@@ -163,6 +163,7 @@ func (ds *Devices) Devices(context.Context) ([]chat.Device, error) {
 	if len(linked) == 0 {
 		linked = []devicebook.Device{{Key: ds.host.Device, Name: ds.host.NodeID}}
 	}
+	linked = append(linked, ds.knownOnlyFromGroups()...)
 	list := make([]chat.Device, len(linked))
 	for i, d := range linked {
 		self := d.Key == ds.host.Device
@@ -272,6 +273,7 @@ func (ds *Devices) acceptLink(ctx context.Context, d ordering.DeviceKey, req wir
 		b.Link(d, told.NameOf(d), now)
 		b.KeepConsent(d, self, consent, now)
 		ds.observe(b, now)
+		ds.people.RecordNamesakes(b, now)
 	})
 	switch {
 	case err != nil:
@@ -337,55 +339,4 @@ func (ds *Devices) requestLink(ctx context.Context, code invite.Device) (wire.De
 			WithHint("Create a new link code on your other device.")
 	}
 	return reply, nil
-}
-
-// RemoveDevice removes another device of the person, by its name or peer id, from the person's devices and rooms.
-func (ds *Devices) RemoveDevice(ctx context.Context, device string) error {
-	found := slices.DeleteFunc(ds.Book().Linked(), func(d devicebook.Device) bool {
-		return d.Key == ds.host.Device || d.Name != device && p2p.PeerIDOf(d.Key) != device
-	})
-	switch {
-	case len(found) > 1:
-		return chat.Errorf(chat.CodeAmbiguous, "%d of your devices are called %q.", len(found), device).
-			WithHint("Specify the device by its peer id; see `tertulia devices --json`.")
-	case len(found) == 0 && (device == ds.host.NodeID || device == ds.host.PeerID()):
-		return chat.Errorf(chat.CodeInvalid, "You cannot remove the device that you are using.").
-			WithHint("Use one of your other devices to remove this one.")
-	case len(found) == 0:
-		return chat.Errorf(chat.CodeNotFound, "You have no device called %q.", device).
-			WithHint("`tertulia devices` lists your devices.")
-	}
-	if err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Remove(found[0].Key, now) }); err != nil {
-		return err
-	}
-	revokeErr := ds.endRequestsOf(ctx, found[0].Key)
-	if _, given := ds.Book().Consent(found[0].Key, ds.host.Device); !given {
-		return chat.Errorf(chat.CodeForbidden,
-			"%s has been unlinked, but is still in your rooms, because it has never connected to this device.",
-			naming.Shown(found[0].Name, "?")).
-			WithHint("Start the device that linked it, or ask an administrator to remove it.")
-	}
-	if err := errors.Join(revokeErr, ds.expelRemoved(ctx)); err != nil {
-		return err
-	}
-	return ds.checkJoinedEverywhere(found[0].Name)
-}
-
-// checkJoinedEverywhere returns an error that names the groups from which this device cannot remove an unlinked one yet,
-// because it awaits its own admission.
-func (ds *Devices) checkJoinedEverywhere(unlinked string) error {
-	var names []string
-	for _, r := range ds.rooms.All() {
-		v := r.View()
-		awaitsAdmission := v.Room.State == chat.Joining && len(v.Meta.Target) == 0
-		if awaitsAdmission && !v.Private() {
-			names = append(names, v.Meta.Name)
-		}
-	}
-	if len(names) == 0 {
-		return nil
-	}
-	return chat.Errorf(chat.CodeConflict, "%s has been unlinked, but may still get the messages of %s, which this device has yet to join.",
-		naming.Shown(unlinked, "?"), strings.Join(names, ", ")).
-		WithHint("The removal follows once this device has joined. An administrator can remove the other device sooner.")
 }

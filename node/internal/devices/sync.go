@@ -301,7 +301,7 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	switch {
 	case kind == people.ChoiceName:
 		return true, ds.followName(ctx, e)
-	case kind == workspace.Choice: // a window reads its folders from the book
+	case kind == workspace.Choice || kind == people.ChoiceNamesake: // their readers use the book itself
 		return true, nil
 	case kind == people.ChoiceVerified:
 		return true, ds.node.MarkVerified(ctx, id, value == people.Chosen)

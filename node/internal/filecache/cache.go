@@ -170,6 +170,9 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 		return
 	}
 	below := cmp.Or(v.Room.Settings.FetchBelow, chat.DefaultFetchBelow)
+	if v.Pair.Kind == chat.Notes && below == chat.DefaultFetchBelow {
+		below = autoFetchQuota // no other person has a copy, so the file would be lost with the device that has it
+	}
 	if below < 0 || f.Size >= uint64(below) {
 		return
 	}

@@ -257,6 +257,9 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if ls.appointsOwnDevice(e) {
 		l.Changes = true // hide the line: the linked device announces itself
 	}
+	if ls.repeatsRemoval(e) {
+		l.Changes = true // hide the line: the earlier room shows who made the removal
+	}
 	if e.Kind == ordering.LinePortrait && l.Readable {
 		l.Portrait = ls.portraitIn(e, p)
 		l.Report = ls.reportIn(e, p)
@@ -284,6 +287,16 @@ func (ls *lines) appointsOwnDevice(e *ordering.Entry) bool {
 	}
 	_, isOthers := ls.Authors.OtherOwner(d.Device, e.Client.Key)
 	return !isOthers
+}
+
+// repeatsRemoval reports whether e claims to repeat a removal from an earlier room, and its device has never written in this one.
+func (ls *lines) repeatsRemoval(e *ordering.Entry) bool {
+	d, _ := entrytext.DecisionIn(e)
+	if d.Deed != ordering.Expel || !clientid.Repeated.Marks(e.Kind, e.Client.ID) {
+		return false
+	}
+	g := ls.state.core.Graph()
+	return e.Origin.Device == g.Creator().Device && countChains(g)[d.Device] == 0
 }
 
 // quiet reports whether e should not count as unread: it is not a message, predates this node's joining, or

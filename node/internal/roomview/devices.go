@@ -13,11 +13,11 @@ import (
 // Inside reports whether this device is a member and has finished joining.
 func (v *View) Inside() bool { return v.Self && v.Meta.State == string(chat.Joined) }
 
-// unlinked reports whether this device was removed by its own user, either from all rooms or as an
-// administrator of this room.
+// unlinked reports whether this device was removed by its own user, and is no longer one of the user's devices. An
+// administrator can also remove a linked device from a single room.
 func (v *View) unlinked() bool {
 	own, _ := v.Authors.Owner(v.Origin.Device)
-	return v.Authors.IsOwnDevice(v.Remover, own.Person) || v.RemovedByConsent()
+	return v.Authors.IsOwnDevice(v.Remover, own.Person) && !v.RemoverIsLinked || v.RemovedByConsent()
 }
 
 // IsAfterUnlinking reports whether a line is dated after its author's owner removed the device. That device still has the

@@ -157,27 +157,31 @@ func (v *View) MayBeDisowned(line *storage.Row) bool {
 func (v *View) OpenOffers() (open []chat.Offer) {
 	for i := range v.Offers {
 		o := &v.Offers[i]
-		if slices.Contains(v.Followed, o.Successor) || v.WasLeftBehind(o.By) {
-			continue
+		if !slices.Contains(v.Followed, o.Successor) && !v.WasLeftBehind(o.By) {
+			open = append(open, v.Summary(o))
 		}
-		by := o.By
-		if !v.Member[by] && !v.Former(by) { // the author has joined since this device last had entries from the followers
-			by = o.Via
-		}
-		open = append(open, chat.Offer{
-			Successor: o.Successor.String(),
-			By:        v.TitleOf(by),
-			Relayed:   by != o.By,
-			LeftOut:   v.leftOutBy(o),
-			FollowOn:  v.followingDevice(o),
-			Included:  slices.Contains(o.Kept, v.Origin.Device) && !v.wasRemovedBeforeLoss(v.Origin.Device, o),
-			Removed:   v.removedSinceLoss(o),
-			Unlinks:   v.unlinkedBy(o),
-			Disputed:  v.isDisputed(o),
-			LostSince: o.lostSince(),
-		})
 	}
 	return open
+}
+
+// Summary returns an offer as front ends show it.
+func (v *View) Summary(o *Offer) chat.Offer {
+	by := o.By
+	if !v.Member[by] && !v.Former(by) { // the author has joined since this device last had entries from the followers
+		by = o.Via
+	}
+	return chat.Offer{
+		Successor: o.Successor.String(),
+		By:        v.TitleOf(by),
+		Relayed:   by != o.By,
+		LeftOut:   v.leftOutBy(o),
+		FollowOn:  v.followingDevice(o),
+		Included:  slices.Contains(o.Kept, v.Origin.Device) && !v.wasRemovedBeforeLoss(v.Origin.Device, o),
+		Removed:   v.removedSinceLoss(o),
+		Unlinks:   v.unlinkedBy(o),
+		Disputed:  v.isDisputed(o),
+		LostSince: o.lostSince(),
+	}
 }
 
 // lostSince returns the value of [chat.Offer.LostSince].

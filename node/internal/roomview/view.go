@@ -91,6 +91,8 @@ type View struct {
 	// VoterGoneAt is the date on which a member that still holds a vote left or was removed. If there are several, it
 	// is the latest date. It is zero if all voters are members.
 	VoterGoneAt time.Time
+	// RemoverIsLinked is set if the device book still lists Remover as another device of the user.
+	RemoverIsLinked bool
 	// ReorderedAt is when a recovery on another device last replaced this replica's final order, or zero.
 	ReorderedAt time.Time
 	// Departures has the devices that are still members, although their owner has left the room on another device, or
