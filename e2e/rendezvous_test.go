@@ -156,7 +156,7 @@ func TestDirectChatBetweenHomesReconnectsAfterRemovalFromSharedRoom(t *testing.T
 	ben.types(ben.name, ana.name, "good night")
 	ana.has(ben.name, "good night")
 	ana.command("members", "remove", "lobby", ben.name)
-	ben.untilRoom("lobby", "it is removed", func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitRemoved })
+	ben.untilRoom("lobby", "it is removed", isRemoved)
 
 	stopOvernight(ana, ben)
 	ana.upWithDHT()
@@ -223,6 +223,37 @@ func TestAMemberWhoWasRemovedWhileAwayReturnsByANewLink(t *testing.T) {
 	ben.command("rooms", "join", link)
 	ana.waitUntil("Ben is back", func() bool { return strings.Contains(ana.prints("members", "lobby"), "ben") })
 	ana.talksWith(ben, "welcome back")
+}
+
+func isRemoved(r chat.Room) bool { return r.Waiting.Reason == chat.WaitRemoved }
+
+func TestAMemberWhoWasRemovedWhileAwayLearnsOfThatAtAnotherHome(t *testing.T) {
+	t.Parallel()
+	ana, ben := friendsAtHome(t, plainHome, plainHome)
+	stopOvernight(ben)
+	ana.command("members", "remove", "lobby", "ben")
+	stopOvernight(ana)
+	ana.upWithDHT()
+	ben.upWithDHT()
+	ben.untilRoom("lobby", "it is removed", isRemoved)
+}
+
+func TestAMemberWhomAFinderHasRemovedGetsTheOfferAtAnotherHome(t *testing.T) {
+	t.Parallel()
+	ana, ben := friendsAtHome(t, plainHome, plainHome)
+	cleo := ana.world.home("cleo", plainHome)
+	cleo.upWithDHT("--join", ana.invite())
+	cleo.joined()
+	ana.talksWith(cleo, "welcome")
+	ben.has("lobby", "welcome")
+	stopOvernight(cleo)
+	ana.command("members", "remove", "lobby", "ben")
+	ben.untilRoom("lobby", "it is removed", isRemoved)
+	stopOvernight(ana, ben)
+	cleo.upWithDHT()
+	cleo.command("rooms", "continue", "lobby", "--without", "ana", "--yes")
+	ben.upWithDHT()
+	ben.untilRoom("lobby", "it has the offer", func(r chat.Room) bool { return len(r.Offers) == 1 })
 }
 
 func TestALinkFromBeforeTheSearchWasOnWorksWhileItsAuthorIsOff(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 // maxNoteRuns limits how many runs of entries are decoded from a note. A valid note is too small to hold that many.
 const maxNoteRuns = 8
 
-// encodeNote encodes an introduction, and drops its first runs until the rest fits into a note. It returns "" if no run fits.
+// encodeNote encodes an introduction or the proof of a removal, and drops its first runs until the rest fits into a note. It returns "" if no run fits.
 func encodeNote(introduction []ordering.Run) string {
 	for ; len(introduction) > 0; introduction = introduction[1:] {
 		var e ordering.Encoder
@@ -46,11 +46,13 @@ func decodeNote(note []byte) (runs []ordering.Run) {
 }
 
 // noteChannels returns the channels in which this device introduces itself to absent members that may not know it, and the
-// channel in which it reads the introductions of devices that cannot find it in group, the room's channel.
+// channel in which it reads the introductions of devices that cannot find it in group, the room's channel. While no member is
+// connected, it also reads that channel for the proof of its own removal.
 func noteChannels(r *replica.Room, state roomState, group p2p.Channel) (channels []p2p.Channel) {
 	own := r.AddresseeKey()
 	mayBeMissed := group.Role == p2p.AsSeeker || len(r.Addressees(state.past.Unaware)) > 0
-	if own != nil && mayBeMissed {
+	mayBeRemoved := !r.View().Private() && len(r.View().Connected) == 0
+	if own != nil && (mayBeMissed || mayBeRemoved) {
 		channels = append(channels, p2p.Channel{Role: p2p.AsAddressee, Secret: [32]byte(own.Seed())})
 	}
 	if state.note == "" {
@@ -58,6 +60,33 @@ func noteChannels(r *replica.Room, state roomState, group p2p.Channel) (channels
 	}
 	for _, addressee := range r.Addressees(state.past.Unmet) {
 		channels = append(channels, p2p.Channel{Role: p2p.AsWriter, Device: addressee, Note: state.note})
+	}
+	return channels
+}
+
+// removalNote is the channel in which the proof of a device's removal is left.
+type removalNote struct {
+	device  ordering.DeviceKey
+	channel p2p.Channel
+}
+
+func removalNotes(ctx context.Context, r *replica.Room) (notes []removalNote) {
+	notices, _ := r.RemovalNotices(ctx) // fails only if the room has stopped
+	for _, n := range notices {
+		if note := encodeNote(n.Runs); note != "" {
+			channel := p2p.Channel{Role: p2p.AsWriter, Device: n.Addressee, Note: note, ExpiresMS: n.Expires.UnixMilli()}
+			notes = append(notes, removalNote{n.Device, channel})
+		}
+	}
+	return notes
+}
+
+// removalChannels returns the channels of the notes whose devices are not connected. The room tells the others itself.
+func removalChannels(r *replica.Room, notes []removalNote) (channels []p2p.Channel) {
+	for _, n := range notes {
+		if r.Host.Connections.Silent(n.device) {
+			channels = append(channels, n.channel)
+		}
 	}
 	return channels
 }
@@ -76,18 +105,27 @@ func withOneNoteEach(channels []p2p.Channel) []p2p.Channel {
 	})
 }
 
-// readNote lets the room of a note examine it, and remembers the note's author if the introduction is credible.
+// readNote lets the room of a note examine it. If the note is a credible introduction, it remembers the note's author.
 func (p *Planner) readNote(ctx context.Context, note []byte) {
 	runs := decodeNote(note)
 	if len(runs) == 0 {
 		return
 	}
-	admit := runs[len(runs)-1].First()
-	author, _ := admit.Includes()
-	r := p.Rooms.Room(admit.Room)
-	if r == nil || r.IsArchive() || r.Vouch(ctx, runs) != nil {
+	last := runs[len(runs)-1].First()
+	r := p.Rooms.Room(last.Room)
+	if r == nil || r.IsArchive() {
 		return
 	}
+	if _, isRemoval := last.Excludes(); isRemoval {
+		if err := r.TakeRemovalNotice(ctx, runs); err != nil {
+			r.Log.Debug("could not read a note about a removal", "err", err)
+		}
+		return
+	}
+	if r.Vouch(ctx, runs) != nil {
+		return
+	}
+	author, _ := last.Includes()
 	if p.introduced == nil {
 		p.introduced = make(map[ordering.DeviceKey]*replica.Room)
 	}

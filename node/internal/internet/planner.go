@@ -56,7 +56,8 @@ type roomState struct {
 	hosted   invites.Hosted
 	secret   replica.GroupSecret
 	past     replica.PastSecrets
-	note     string              // this device's introduction; "" if all members know the device
+	note     string // this device's introduction; "" if all members know the device
+	removals []removalNote
 	shared   replica.GroupSecret // the result of Planner.Shared when the facts were read
 }
 
@@ -107,7 +108,7 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 		return cmp.Compare(states[b].activeMS, states[a].activeMS)
 	})
 
-	var joins, first, rest []p2p.Channel
+	var joins, first, rest, notices []p2p.Channel
 	groups := 0
 	for _, r := range rooms {
 		v, hosted := r.View(), states[r].hosted
@@ -126,13 +127,17 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 			group.Paused = group.Paused || !p.Host.Mailbox
 			rest = append(rest, group)
 		}
+		notices = append(notices, removalChannels(r, states[r].removals)...)
+		if v.Removed {
+			rest = append(rest, awaitOfferChannels(v)...)
+		}
 		ofRoom := slices.Concat(hosted.Own, memberChannels(v), p.requesterChannels(v), hosted.Foreign, hosted.Shared)
 		split := min(len(ofRoom), firstPerRoom)
 		first = append(first, ofRoom[:split]...)
 		rest = append(rest, ofRoom[split:]...)
 	}
 	now := time.Now().UnixMilli()
-	all := slices.Concat(joins, p.introducedChannels(), p.Personal(), first, withOneNoteEach(rest))
+	all := slices.Concat(joins, p.introducedChannels(), p.Personal(), first, withOneNoteEach(append(rest, notices...)))
 	return slices.DeleteFunc(all, func(c p2p.Channel) bool {
 		expired := c.ExpiresMS > 0 && c.ExpiresMS <= now
 		return expired || c.Device == p.Host.Device
@@ -167,6 +172,7 @@ func (p *Planner) stateOf(ctx context.Context, r *replica.Room) roomState {
 		_, introduction := r.Introduction(ctx)
 		state.note = encodeNote(introduction)
 	}
+	state.removals = removalNotes(ctx, r)
 	newest, _, _, _ := p.Host.Store.Page(ctx, r.ID, storage.Query{Limit: 1}) // an error only affects the order
 	now := time.Now().UnixMilli()
 	justInvited := cached && len(hosted.Own) > len(old.hosted.Own)
@@ -275,6 +281,22 @@ func memberChannels(v *roomview.View) (channels []p2p.Channel) {
 		// Near can have a removed member that is still a voter.
 		if !v.Bars(d) && (joining || v.Keeps(d)) {
 			channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: d})
+		}
+	}
+	return channels
+}
+
+// awaitOfferChannels returns the channels in which a device that an administrator has recently removed can be found. The
+// administrator's computer may have been stolen, and the members who continue without it then bring their offer. No other member uses them.
+func awaitOfferChannels(v *roomview.View) (channels []p2p.Channel) {
+	if v.Meta.State != string(chat.Joined) || v.Private() || v.IsContinued() || v.Room.Waiting.Unlinked {
+		return nil
+	}
+	removedAtMS := max(v.RemovedAtMS[v.Origin.Device], v.ShownRemovalMS)
+	expires := time.UnixMilli(removedAtMS).Add(replica.RemovalNoticePeriod)
+	for _, d := range slices.SortedFunc(maps.Keys(v.Member), ordering.DeviceKey.Compare) {
+		if d != v.Remover && len(channels) < firstPerRoom {
+			channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: d, ExpiresMS: expires.UnixMilli()})
 		}
 	}
 	return channels

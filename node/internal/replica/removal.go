@@ -207,6 +207,7 @@ func (s *strangers) forgetRemovalIfReadmitted() {
 func (s *strangers) setRemoval(e *ordering.Entry) {
 	decision, _ := entrytext.DecisionIn(e)
 	s.state.removal = e.Ref()
+	s.removedAtMS = e.WallMS
 	s.unlinked = e.Consented()
 	s.removerName = naming.Shown(decision.By, "")
 }

@@ -54,6 +54,7 @@ type strangers struct {
 	shownLeave   shownLeave                    // see oldleave.go
 
 	appointed   map[ordering.DeviceKey]voucher // administrators whose appointment was pushed, but is not in the graph
+	removedAtMS int64                          // the date of state.removal
 	removerName string                         // the name that the author of state.removal gave in it, or ""
 
 	rejection rejection // zero unless the members do not accept this device (unaccepted.go)

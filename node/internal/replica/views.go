@@ -94,6 +94,7 @@ func (vs *views) publish() {
 	v.Leaving = vs.leaving.isHidden()
 	v.Remover = vs.state.removedBy()
 	v.RemoverIsLinked = v.Remover != ordering.DeviceKey{} && vs.People.Linked.Has(v.Remover)
+	v.ShownRemovalMS = vs.strangers.removedAtMS
 	v.RemoverName = vs.strangers.removerName
 	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
 	v.Consented = vs.strangers.unlinked && !g.HoldsRef(vs.state.removal)

@@ -91,6 +91,8 @@ type View struct {
 	// VoterGoneAt is the date on which a member that still holds a vote left or was removed. If there are several, it
 	// is the latest date. It is zero if all voters are members.
 	VoterGoneAt time.Time
+	// ShownRemovalMS is the date of the last removal of this device that it was shown without the entry's causal past, or 0.
+	ShownRemovalMS int64
 	// RemoverIsLinked is set if the device book still lists Remover as another device of the user.
 	RemoverIsLinked bool
 	// ReorderedAt is when a recovery on another device last replaced this replica's final order, or zero.
