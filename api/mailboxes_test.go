@@ -20,7 +20,7 @@ import (
 )
 
 var (
-	mailbox       = chat.Mailbox{Name: "pi", PeerID: "12D3m", Online: true, Settles: true, Votes: true, Full: chat.FullForFiles}
+	mailbox       = chat.Mailbox{Name: "pi", PeerID: "12D3m", Online: true, Settles: true, Votes: true, Full: chat.FullForFiles, Keeper: "Ana"}
 	mailboxStatus = chat.MailboxStatus{Limits: chat.MailboxLimits{Bytes: 1, FileDays: -1}, Rooms: []chat.KeptRoom{{
 		ID: "ab", Name: "x", Link: "l1", Members: 1, Online: 2, Entries: 3, EntryBytes: 4, Files: 5, FileBytes: 6, Requests: 7,
 		Limits: chat.MailboxLimits{Bytes: 8, FileDays: 9}, Full: chat.FullForAll, Votes: true,

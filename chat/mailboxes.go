@@ -59,6 +59,7 @@ type Mailbox struct {
 	Settles bool // designated as a voter; see SettleOptions
 	Votes   bool // the designation has taken effect
 	Full    Fullness
+	Keeper  string // in a direct conversation: the member whose computer runs the mailbox, because it keeps a shared group going
 }
 
 // Fullness indicates which data a mailbox rejects for lack of space.

@@ -15,6 +15,7 @@ import (
 	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
+	"tertulia/p2p"
 )
 
 // This file makes the node a keeper of groups (docs/protocol/mailboxes.md#m17). The node's announcement in each group is the only
@@ -201,4 +202,19 @@ func (n *Node) holdDirect(ctx context.Context, groups []*replica.Room) (err erro
 	}
 	isOn, _ := n.host.InternetChoice()
 	return k.mailbox.serve(ctx, groups, isOn)
+}
+
+// nameKeepers fills in the keeper of each mailbox in the summary of a direct conversation.
+func (n *Node) nameKeepers(id ordering.RoomID, room *chat.Room) {
+	r := n.rooms.Room(id)
+	if r == nil || room.Kind != chat.Direct {
+		return
+	}
+	room.Mailboxes = slices.Clone(room.Mailboxes)
+	for _, b := range r.View().Mailboxes {
+		peerID := p2p.PeerIDOf(b.Device)
+		if i := slices.IndexFunc(room.Mailboxes, func(shown chat.Mailbox) bool { return shown.PeerID == peerID }); i >= 0 {
+			room.Mailboxes[i].Keeper, _, _ = n.rooms.KeeperOf(b.Device)
+		}
+	}
 }

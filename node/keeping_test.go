@@ -256,3 +256,29 @@ func TestKeeperHasTheSamePortWhenItIsTurnedOnAgain(t *testing.T) {
 		}
 	})
 }
+
+func TestKeepersMailboxIsNamedAfterItsKeeperAndItsAbsenceIsNoWarning(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, cid := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "hello")
+		switchOff(ana)
+		switchOn(cid) // it has no conversation with that mailbox yet
+		var names []string
+		for _, p := range must(cid.Status(t.Context()))(t).Peers {
+			names = append(names, p.Name)
+		}
+		if !slices.Contains(names, ana.NodeID()+"-mailbox") {
+			t.Errorf("the peers are %q", names)
+		}
+		switchOff(cid)
+		switchOn(bob)
+		time.Sleep(time.Hour)
+		if boxes := bob.directWith("Cid").Mailboxes; len(boxes) != 1 || boxes[0].Keeper != "Ana" {
+			t.Errorf("the mailboxes are %+v", boxes)
+		}
+		if _, isWarned := bob.warned(chat.WarnMailboxUnreached); isWarned {
+			t.Error("Bob is told to look for a link of the mailbox")
+		}
+	})
+}

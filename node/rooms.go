@@ -78,6 +78,7 @@ func (n *Node) Overview(ctx context.Context) (chat.View, error) {
 func (n *Node) completeRoom(ctx context.Context, id ordering.RoomID, room *chat.Room) {
 	n.phones.Complete(ctx, id, room)
 	n.completeSuccessor(ctx, id, room)
+	n.nameKeepers(id, room)
 	room.VisibleHere = room.Settings.Nearby && room.MayInvite() && n.visibility.IsHere(id)
 	seemsOpen := room.State == chat.Joined && room.Waiting.Reason != chat.WaitRemoved
 	if seemsOpen && n.devices.Removed() {

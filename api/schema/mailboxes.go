@@ -18,6 +18,7 @@ func Mailbox(b chat.Mailbox) *pb.Mailbox {
 		Settles: b.Settles,
 		Votes:   b.Votes,
 		Full:    string(b.Full),
+		Keeper:  b.Keeper,
 	}
 }
 
@@ -30,6 +31,7 @@ func ChatMailbox(b *pb.Mailbox) chat.Mailbox {
 		Settles: b.GetSettles(),
 		Votes:   b.GetVotes(),
 		Full:    chat.Fullness(b.GetFull()),
+		Keeper:  b.GetKeeper(),
 	}
 }
 

@@ -16480,7 +16480,9 @@ type Mailbox struct {
 	// The designation has taken effect, and the mailbox is a voter.
 	Votes bool `protobuf:"varint,5,opt,name=votes,proto3" json:"votes,omitempty"`
 	// What the mailbox has no space for: `files` or `all`. Empty if it is not full.
-	Full          string `protobuf:"bytes,6,opt,name=full,proto3" json:"full,omitempty"`
+	Full string `protobuf:"bytes,6,opt,name=full,proto3" json:"full,omitempty"`
+	// In a direct conversation: the member whose computer runs the mailbox, because it keeps a shared group going.
+	Keeper        string `protobuf:"bytes,7,opt,name=keeper,proto3" json:"keeper,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -16553,6 +16555,13 @@ func (x *Mailbox) GetVotes() bool {
 func (x *Mailbox) GetFull() string {
 	if x != nil {
 		return x.Full
+	}
+	return ""
+}
+
+func (x *Mailbox) GetKeeper() string {
+	if x != nil {
+		return x.Keeper
 	}
 	return ""
 }
@@ -18947,14 +18956,15 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x12\n" +
 	"\x04form\x18\x03 \x01(\tR\x04form\"%\n" +
 	"\x0fMinutesResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data\"\x92\x01\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data\"\xaa\x01\n" +
 	"\aMailbox\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x16\n" +
 	"\x06online\x18\x03 \x01(\bR\x06online\x12\x18\n" +
 	"\asettles\x18\x04 \x01(\bR\asettles\x12\x14\n" +
 	"\x05votes\x18\x05 \x01(\bR\x05votes\x12\x12\n" +
-	"\x04full\x18\x06 \x01(\tR\x04full\"i\n" +
+	"\x04full\x18\x06 \x01(\tR\x04full\x12\x16\n" +
+	"\x06keeper\x18\a \x01(\tR\x06keeper\"i\n" +
 	"\x11AddMailboxRequest\x12\x12\n" +
 	"\x04link\x18\x01 \x01(\tR\x04link\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x16\n" +

@@ -27,5 +27,6 @@ const (
 	ReachedNotByHotspot  = "Members on a mobile hotspot cannot, because this network lets few connections through."
 	ReachedOnlyHere      = "Other homes cannot reach this computer."
 	KeeperMailboxLine    = "A computer that keeps one of your groups going ({{.Name}}) now holds these messages for whoever is away. It cannot read them"
+	KeeperAway           = "The computer of {{.Name}}, which holds these messages for whoever is away, cannot be reached. Keep Tertulia open, and they are delivered when it or the other person is back."
 	KeeperMailboxEndLine = "{{.Name}} no longer holds these messages"
 )

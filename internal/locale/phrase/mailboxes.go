@@ -62,6 +62,8 @@ const (
 	UnsettledLine      = "{{.By}} decided that {{.Name}} no longer confirms messages as an always-on computer"
 	YouAddedMailbox    = "You added the mailbox {{.Name}}"
 	YouRemovedMailbox  = "You removed the mailbox {{.Name}}"
+	SettlesOwnLine     = "{{.By}} marked their computer as always on, so it confirms messages"
+	YouSettle          = "You marked your computer as always on, so it confirms messages"
 	YouLetSettle       = "You marked {{.Name}} as always on, so that computer confirms messages"
 	YouUnsettled       = "You decided that {{.Name}} no longer confirms messages as an always-on computer"
 

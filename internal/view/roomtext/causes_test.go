@@ -79,10 +79,11 @@ func TestWarningsAboutMailboxesSayWhatToDo(t *testing.T) {
 func TestTheBannerNamesTheMailboxThatAMessageWaitsFor(t *testing.T) {
 	v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a", File: "big.zip"}}}
 	for want, b := range map[string]chat.Mailbox{
-		"mailbox attic cannot be reached": {Name: "attic"},
-		"mailbox attic is full":           {Name: "attic", Online: true, Full: chat.FullForAll},
-		"until the mailbox has it":        {Name: "attic", Online: true},
-		"until somebody has downloaded":   {Name: "attic", Online: true, Full: chat.FullForFiles},
+		"mailbox attic cannot be reached":  {Name: "attic"},
+		"The computer of Ana, which holds": {Name: "attic", Keeper: "Ana"},
+		"mailbox attic is full":            {Name: "attic", Online: true, Full: chat.FullForAll},
+		"until the mailbox has it":         {Name: "attic", Online: true},
+		"until somebody has downloaded":    {Name: "attic", Online: true, Full: chat.FullForFiles},
 	} {
 		room := chat.Room{
 			ID: "a", State: chat.Joined, Members: 2, Online: 1, Waiting: chat.Waiting{Reason: chat.WaitNobody},

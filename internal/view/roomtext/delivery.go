@@ -117,6 +117,9 @@ func mailboxFailureText(lang locale.Language, r *chat.Room) string {
 	if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
 		return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[i].Name)})
 	}
+	if keeper := r.Mailboxes[0].Keeper; keeper != "" {
+		return lang.Tr(phrase.KeeperAway, locale.Args{"Name": markup.VisibleLine(keeper)})
+	}
 	away := lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)})
 	return away + " " + lang.Tr(phrase.MailboxMayHaveMoved)
 }

@@ -34,6 +34,7 @@ var ownTexts = map[string]string{
 	phrase.ClaimLine:          phrase.ClaimOwnLine,
 	phrase.MailboxAddedLine:   phrase.YouAddedMailbox,
 	phrase.MailboxRemovedLine: phrase.YouRemovedMailbox,
+	phrase.SettlesOwnLine:     phrase.YouSettle,
 	phrase.SettlesLine:        phrase.YouLetSettle,
 	phrase.UnsettledLine:      phrase.YouUnsettled,
 }

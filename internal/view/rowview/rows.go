@@ -516,6 +516,9 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	case chat.KindMailboxRemoved:
 		return tr(phrase.MailboxRemovedLine, who)
 	case chat.KindSettles:
+		if c.Who == chat.Called(admin, m.Tag) {
+			return tr(phrase.SettlesOwnLine, who)
+		}
 		return tr(phrase.SettlesLine, who)
 	case chat.KindUnsettled:
 		return tr(phrase.UnsettledLine, who)

@@ -294,6 +294,9 @@ func (g *Registry) NameOf(d ordering.DeviceKey) string {
 		}
 	}
 	said := g.Host.Connections.NameOf(d)
+	if _, name, isKeepers := g.KeeperOf(d); isKeepers {
+		said = name
+	}
 	name := said
 	for _, r := range g.All() {
 		v := r.View()
@@ -310,6 +313,19 @@ func (g *Registry) NameOf(d ordering.DeviceKey) string {
 		return "~" + ordering.Origin{Device: d}.Tag()
 	}
 	return name
+}
+
+// KeeperOf returns the title of the member who offers the mailbox d in a group that they keep going, and the mailbox's node id.
+func (g *Registry) KeeperOf(d ordering.DeviceKey) (keeper, nodeID string, isKeepers bool) {
+	for _, r := range g.All() {
+		v := r.View()
+		for member, link := range v.KeeperMailboxes() {
+			if link.Node.Device == d {
+				return v.TitleOf(member), naming.Shown(link.Username, "?"), true
+			}
+		}
+	}
+	return "", "", false
 }
 
 // RefreshDirects updates the views of the direct conversations that depend on the groups: those that await the other

@@ -86,6 +86,9 @@ func (rp *Reporter) UnreachedMailboxes(ctx context.Context, given []chat.Warning
 			if b.Former || length < unreachedAfter {
 				continue
 			}
+			if _, _, isKeepers := rp.rooms.KeeperOf(b.Device); isKeepers { // the user has no link of it, and nothing to repair
+				continue
+			}
 			id := p2p.PeerIDOf(b.Device)
 			isAboutMailbox := func(w chat.Warning) bool { return w.PeerID == id }
 			if slices.ContainsFunc(given, isAboutMailbox) || slices.ContainsFunc(all, isAboutMailbox) {
