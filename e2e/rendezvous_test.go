@@ -283,6 +283,17 @@ func TestAHomeWithTheSmallPacketsOfAVPNMeetsAnother(t *testing.T) {
 	ana.saves(ana.name, "lobby", ben.shares(ben.name, "lobby", photo, "the same"), photo)
 }
 
+func TestHomesReconnectWhenTheirPathStartsToDropLargePackets(t *testing.T) {
+	t.Parallel()
+	ana, ben := friendsAtHome(t, plainHome, plainHome)
+	const dropsLarge = "table inet vpn { chain c { type filter hook forward priority -10; meta length > 1280 drop; }; }\n"
+	run(t, dropsLarge, "ip", "netns", "exec", ben.routers[0], "nft", "-f", "-")
+	text := strings.Repeat("long", 1000)
+	ana.types(ana.name, "lobby", text)
+	ben.types(ben.name, "lobby", text+"er")
+	ana.has("lobby", text+"er")
+}
+
 func TestAHomeWithADeadSeedUsesTheDHTNodesOfTheInvite(t *testing.T) {
 	t.Parallel()
 	w := newInternet(t).withDHT(smallDHT)

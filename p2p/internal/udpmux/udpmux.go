@@ -7,6 +7,7 @@ import (
 	"errors"
 	"net"
 	"net/netip"
+	"reflect"
 	"sync"
 
 	"github.com/libp2p/go-libp2p"
@@ -32,7 +33,7 @@ type Mux struct {
 // Option returns the option that makes a host open its QUIC sockets through m.
 func (m *Mux) Option() libp2p.Option { return libp2p.QUICReuse(m.newConnManager) }
 
-// minPacket is the smallest packet size that QUIC allows. Dials start with it, because quic-go's default of 1,280 bytes plus headers
+// minPacket is the smallest packet size that QUIC allows. Connections start with it, because quic-go's default of 1,280 bytes plus headers
 // does not pass some VPNs. Path MTU discovery raises it.
 const minPacket = 1200
 
@@ -61,8 +62,21 @@ func (m *Mux) newConnManager(
 		return nil, err
 	}
 	manager.ClientConfig().InitialPacketSize = minPacket
+	if listening := serverConfig(manager); listening != nil {
+		listening.InitialPacketSize = minPacket
+	}
 	lifecycle.Append(fx.StopHook(manager.Close))
 	return manager, nil
+}
+
+// serverConfig returns the configuration of a manager's listeners, for which libp2p has no option. It returns nil if libp2p no
+// longer has that field, which a test notices.
+func serverConfig(manager *quicreuse.ConnManager) *quic.Config {
+	field := reflect.ValueOf(manager).Elem().FieldByName("serverConfig")
+	if !field.IsValid() || field.Type() != reflect.TypeFor[*quic.Config]() {
+		return nil
+	}
+	return (*quic.Config)(field.UnsafePointer())
 }
 
 func (m *Mux) listen(family string, addr *net.UDPAddr) (net.PacketConn, error) {

@@ -6,6 +6,8 @@ import (
 	"net/netip"
 	"testing"
 
+	"github.com/libp2p/go-libp2p/p2p/transport/quicreuse"
+	"github.com/quic-go/quic-go"
 	"golang.org/x/net/ipv4"
 )
 
@@ -109,5 +111,16 @@ func TestOpenedPortsThatNobodyHitsAreGivenUp(t *testing.T) {
 	}()
 	if err := m.OpenPorts(ctx, []byte("open"), addrPort(peer.LocalAddr()), 2, nil); err == nil || len(s.loadDetours()) > 0 {
 		t.Errorf("error %v, detours %v", err, s.loadDetours())
+	}
+}
+
+func TestTheConfigurationOfLibp2psListenersIsFound(t *testing.T) {
+	manager, err := quicreuse.NewConnManager(quic.StatelessResetKey{}, quic.TokenGeneratorKey{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer manager.Close()
+	if config := serverConfig(manager); config == nil || config == manager.ClientConfig() {
+		t.Errorf("the configuration is %p", config)
 	}
 }
