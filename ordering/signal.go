@@ -84,7 +84,7 @@ type ReplicaStatus struct {
 	Epoch      uint64
 	FinalIndex uint64
 	OrderHash  Hash   // hash of the final order up to FinalIndex
-	CheckIndex uint64 // the highest multiple of 256 up to FinalIndex; after a recovery, the receiver's final index if the orders differ there
+	CheckIndex uint64 // the highest multiple of 256 up to FinalIndex; or else the receiver's final index if the orders differ there
 	CheckHash  Hash   // hash of the final order up to CheckIndex
 	Clock      uint64 // highest Lamport timestamp on the sender's disk
 	Diverged   bool   // the sender froze its final list because it differs from its peers'

@@ -48,15 +48,15 @@ func (st *statusExchange) of(to ordering.Origin) ordering.ReplicaStatus {
 	return st.withoutSeatForStranger(st.withContradiction(s, to), to.Device)
 }
 
-// withContradiction puts our order hash for the last index of v into a status for v, if v's hash differs and our log has a
-// recovery. v cannot compare its list with a longer one, and would not notice that the recovery has replaced it (P11).
+// withContradiction puts our order hash for the last index of v into a status for v, if v's hash differs. v cannot
+// compare its list with a longer one, and would notice neither a split nor that a recovery has replaced its list (P11).
 func (st *statusExchange) withContradiction(s ordering.ReplicaStatus, v ordering.Origin) ordering.ReplicaStatus {
 	theirs := st.peers.statusOf(v)
 	if theirs == nil || st.finality == nil || theirs.FinalIndex >= s.FinalIndex {
 		return s
 	}
 	own, kept := st.finality.list.HashAt(theirs.FinalIndex)
-	if theirs.FinalIndex > 0 && kept && own != theirs.OrderHash && st.finality.log.HasRecovery() {
+	if theirs.FinalIndex > 0 && kept && own != theirs.OrderHash {
 		s.CheckIndex, s.CheckHash = theirs.FinalIndex, own
 	}
 	return s
