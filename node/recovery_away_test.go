@@ -451,3 +451,37 @@ func TestStartingOverKeepsTheBranchOfAForkThatOnlyThisMemberHas(t *testing.T) {
 		}
 	})
 }
+
+func TestRecoveryKeepsTheMessagesOfBothCopiesOfAVoter(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		time.Sleep(time.Minute)
+		switchOff(all...)
+		copied := cid.copyDir()
+
+		switchOn(ana, cid)
+		cid.untilFinal(cid.tell("by the original"))
+		switchOff(ana, cid)
+		original := cid.copyDir()
+		cid.restore(copied)
+		switchOn(bob, cid)
+		cid.host.Net.Meet(bob.Addrs())
+		id := cid.tell("by the cpoy")
+		bob.untilFinal(must(cid.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: id, Text: "by the copy"}))(t).ID)
+		bob.untilFinal(bob.tell("an answer"))
+		switchOff(cid)
+
+		cid.restore(original)
+		switchOn(ana, cid)
+		time.Sleep(2 * time.Minute)
+		ana.succeeds(ana.RecoverRoom(t.Context(), lobby))
+		time.Sleep(3 * time.Minute)
+		for _, r := range all {
+			if said := slices.Sorted(slices.Values(r.said())); !slices.Equal(said, []string{"an answer", "by the copy", "by the original"}) {
+				t.Errorf("%s shows %q", r.NodeID(), said)
+			}
+		}
+	})
+}

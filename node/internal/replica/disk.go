@@ -334,6 +334,9 @@ func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 	r.separation.observe(accepted, r.transfers.pulled)
 	for _, a := range accepted {
 		r.handleLateEdits(a.Entries())
+		if r.orphans.isOwnFork(a.Run.Run().Origin()) {
+			r.orphans.salvage()
+		}
 		for _, e := range a.Entries() {
 			if (e.Kind.Said() || e.Kind == ordering.LineEdited) && e.Client != nil {
 				r.presence.ClearTyping(e.Origin.Device, ordering.PersonKey(e.Client.Key))

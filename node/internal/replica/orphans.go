@@ -36,7 +36,10 @@ type orphans struct {
 	leaving   *pendingLeave
 	expel     func(ctx context.Context, device ordering.DeviceKey, title string) error
 
-	busy bool // recovery is running
+	busy  bool // recovery is running
+	again bool // more has arrived while it was running
+	// branch is the forked chain that is being reposted. Only the goroutine of salvage uses it.
+	branch branch
 	// decisions has the client ids of the decisions that were reposted. The room stores a decision without effect as a blank
 	// line, which no lookup by client id finds. Only the goroutine of salvage uses the map.
 	decisions map[string]bool
@@ -45,6 +48,7 @@ type orphans struct {
 // salvage starts reposting the set-aside entries in the background, retrying with backoff. It does nothing
 // until the room is joined.
 func (l *orphans) salvage() {
+	l.again = l.busy
 	if l.busy || l.state.meta.State != string(chat.Joined) {
 		return
 	}
@@ -76,6 +80,9 @@ func (l *orphans) salvage() {
 func (l *orphans) finish() {
 	l.busy = false
 	l.outbox.AnnounceSelf()
+	if l.again && !l.leaving.exists() {
+		l.salvage()
+	}
 }
 
 // repostAll reposts the entries of each set-aside copy. It drops a copy only once this device's messages from it
@@ -129,7 +136,8 @@ func (l *orphans) repostAll(ctx context.Context) (done bool, err error) {
 		}
 		l.Log.Debug("resent the messages that only the old copy of the room had")
 	}
-	return done, nil
+	areBranchesDone, err := l.repostLostBranches(ctx)
+	return done && areBranchesDone, err
 }
 
 // Repost reposts, from one of this device's old runs, the messages that are not final and the

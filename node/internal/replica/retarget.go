@@ -29,7 +29,7 @@ func (l *orphans) ownTarget(e *ordering.Entry) (id ordering.EntryID, ok bool) {
 // or nil if the room lacks it.
 func (l *orphans) locate(ctx context.Context, aside ordering.RoomID, id ordering.EntryID,
 ) (row *storage.Row, moved bool, err error) {
-	old, _, err := l.Host.Store.Entry(ctx, aside, id)
+	old, err := l.original(ctx, aside, id)
 	if errors.Is(err, storage.ErrNotFound) {
 		return nil, true, nil
 	}

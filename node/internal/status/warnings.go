@@ -70,7 +70,7 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 		all = append(all, chat.Warning{Kind: chat.WarnSplit, Members: w.Members, Creator: v.RequireCreator("") == nil})
 	}
 	if len(v.Order.Forks) > 0 {
-		all = append(all, chat.Warning{Kind: chat.WarnFork, Members: v.TitlesOf(v.Order.Forks)})
+		all = append(all, chat.Warning{Kind: chat.WarnFork, Members: slices.Compact(v.TitlesOf(v.Order.Forks))})
 	}
 	names, ours := rp.takenNames(ctx, v)
 	if len(names) > 0 {
