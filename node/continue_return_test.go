@@ -319,3 +319,106 @@ func TestErrorForAnEarlierMessageNamesItsIDInTheSuccessor(t *testing.T) {
 		}
 	})
 }
+
+func TestDeviceThatHasOnlyCopiedTheEarlierRoomPassesTheOfferOn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		switchOff(cid)
+		noError(t, ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		ana.tell("Ana's last")
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		bob.continues("Ana")
+		laptop := bob.linkNew("laptop")
+		laptop.withText("Ana's last")
+		laptop.succeeds(laptop.RemoveDevice(t.Context(), bob.NodeID()))
+		time.Sleep(meetingTime)
+		switchOff(bob)
+
+		switchOn(cid)
+		cid.tell("Cid's last")
+		cid.host.Net.Meet(laptop.Addrs())
+		cid.follows()
+		cid.withText("Ana's last")
+		laptop.withText("Cid's last")
+	})
+}
+
+func TestOfferDoesNotNameTheReplacementOfAnIncludedComputerAsLeftOut(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		switchOff(ana, cid)
+		bob.continues("Ana")
+		laptop := bob.linkNew("laptop")
+		time.Sleep(meetingTime)
+		laptop.succeeds(laptop.RemoveDevice(t.Context(), bob.NodeID()))
+		time.Sleep(meetingTime)
+		switchOff(bob)
+		switchOn(cid)
+		cid.host.Net.Meet(laptop.Addrs())
+		time.Sleep(meetingTime)
+		if offer := cid.untilOffers(1)[0]; offer.By != "Bob" || !slices.Equal(offer.LeftOut, []string{"Ana"}) {
+			t.Errorf("the offer is %+v", offer)
+		}
+	})
+}
+
+func TestRestoredFollowerFollowsAgainByItself(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		bob, cid := all[1], all[2]
+		backup := cid.backup()
+		successor := bob.continues("Ana")
+		cid.follows()
+		time.Sleep(meetingTime)
+		cid = cid.restoredFrom(backup)
+		cid.until("it is in the successor", func() bool { return cid.isInside(successor.ID) && cid.state(lobby).ID == successor.ID })
+	})
+}
+
+func TestDirectMessagesReachTheDeviceThatAThiefHasUnlinkedAndNotTheThief(t *testing.T) {
+	t.Parallel()
+	for name, hasTalked := range map[string]bool{"first conversation": false, "existing conversation": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				all := acquainted(t, "Bob", "Ana")
+				bob, stolen := all[0], all[1]
+				desk := stolen.linkNew("desk")
+				var earlier string
+				if hasTalked {
+					earlier, _ = stolen.writeTo("Bob", "hello")
+					bob.untilDirect(earlier, chat.WaitRequest, "hello")
+					bob.succeeds(bob.AnswerRequest(t.Context(), earlier, true))
+				}
+				time.Sleep(meetingTime)
+				lost := time.Now()
+				time.Sleep(time.Second)
+				stolen.succeeds(stolen.RemoveDevice(t.Context(), "desk"))
+				time.Sleep(meetingTime)
+				bob.continuesSince(lost, stolen.PeerID())
+				desk.follows()
+				time.Sleep(meetingTime)
+				if hasTalked {
+					if w := bob.state(earlier).Waiting; w.Reason != chat.WaitOver || !w.Removed {
+						t.Errorf("the earlier conversation waits for %+v", w)
+					}
+				}
+
+				room, _ := bob.writeTo("Ana", "the new password")
+				time.Sleep(time.Minute)
+				for r, want := range map[*rig]int{desk: 1, stolen: 0} {
+					page, _ := r.Page(t.Context(), chat.PageQuery{Room: room})
+					if got := slices.DeleteFunc(page.Messages, func(m chat.Message) bool { return m.Text != "the new password" }); len(got) != want {
+						t.Errorf("%s has the message %d times", r.NodeID(), len(got))
+					}
+				}
+			})
+		})
+	}
+}

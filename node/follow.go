@@ -78,6 +78,20 @@ func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Of
 	return n.link(ctx, old, n.rooms.Room(offer.Successor))
 }
 
+// followAgain repeats the user's choice of a successor, which a restored backup has forgotten. It does not wait for the result.
+func (n *Node) followAgain(old *replica.Room, successor ordering.RoomID) {
+	n.host.Go(func(ctx context.Context) {
+		offer := old.View().OfferOf(successor, ordering.DeviceKey{})
+		isRemembered := n.rooms.Room(successor) != nil || n.host.HasDeleted(ctx, successor) || n.devices.HasLeft(successor)
+		if offer == nil || isRemembered || old.View().IsContinued() {
+			return
+		}
+		if _, err := n.follow(ctx, old, offer); err != nil && ctx.Err() == nil {
+			old.Log.Warn("could not follow the room to its successor again", "err", err)
+		}
+	})
+}
+
 // isOffered reports whether old has an offer of successor by its creator, as far as the creator is known yet.
 func isOffered(old, successor *roomview.View) bool {
 	return old.OfferOf(successor.Meta.ID, successor.Creator()) != nil

@@ -142,3 +142,22 @@ func TestOnlyAKeeperAnswersALinkFromBeforeADeparture(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyAnAdministratorsKeeperAnswersAnotherMembersLinkIfNewcomersNeedApproval(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, admin, other := all[0], all[1], all[2]
+		noError(t, ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		noError(t, ana.PromoteMember(t.Context(), lobby, "Bob"))
+		admin.keepsGoing(chat.KeepOptions{On: true})
+		other.keepsGoing(chat.KeepOptions{On: true})
+		link := must(invite.Parse(ana.invite(chat.InviteOptions{}), time.Now()))(t)
+		time.Sleep(meetingTime)
+		sought := invites.GuestChannels(link)
+		shared := p2p.Channel{Role: p2p.InGroup, Secret: sought[len(sought)-1].Secret}
+		if !admin.plans(shared) || other.plans(shared) {
+			t.Errorf("the administrator answers: %t, another keeper: %t", admin.plans(shared), other.plans(shared))
+		}
+	})
+}

@@ -282,3 +282,28 @@ func TestKeepersMailboxIsNamedAfterItsKeeperAndItsAbsenceIsNoWarning(t *testing.
 		}
 	})
 }
+
+func TestKeeperDeliversTheDirectMessagesOfAMemberWhoHasLeftTheGroupSince(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		_, bob, cid := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "hello")
+		cid.workAlone(func() {
+			cid.until("the request is here", func() bool { return cid.directWith("Bob").Waiting.Reason == chat.WaitRequest })
+			noError(t, cid.AnswerRequest(t.Context(), cid.directWith("Bob").ID, true))
+			time.Sleep(meetingTime)
+		})
+		bob.leavesDirectMessage("Cid", "goodbye")
+		bob.workAlone(func() {
+			bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+			time.Sleep(time.Minute)
+		})
+		switchOn(cid)
+		direct := cid.directWith("Bob").ID
+		cid.until("the mailbox is out of the conversation", func() bool { return len(cid.state(direct).Mailboxes) == 0 })
+		page := must(cid.Page(t.Context(), chat.PageQuery{Room: direct}))(t)
+		if !slices.ContainsFunc(page.Messages, func(m chat.Message) bool { return m.Text == "goodbye" }) {
+			t.Errorf("Cid has only %+v", page.Messages)
+		}
+	})
+}

@@ -386,7 +386,7 @@ func (n *Node) serveCall(ctx context.Context, d ordering.DeviceKey, req wire.Mai
 	case replica.InviteCall:
 		return n.recognizer().ServeInvite(ctx, d, req)
 	case replica.OfferCall:
-		return following.ServeOffer(ctx, n.rooms, d, req)
+		return following.ServeOffer(ctx, n.rooms, d, req, n.followAgain)
 	case devices.DeliveryCall:
 		return n.devices.ServeDelivery(ctx, d, req)
 	case devices.NearbyLinkCall:

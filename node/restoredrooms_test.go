@@ -40,7 +40,7 @@ func TestRestoredDeviceGetsADirectRoomSoonAfterItLearnsOfTheOtherPerson(t *testi
 			t.Fatal("the restored device has taken a request from a stranger")
 		}
 		switchOn(ana)
-		bob.follows()
+		bob.until("it has followed again", func() bool { return bob.isInside(ana.state(lobby).ID) })
 		time.Sleep(30 * time.Second)
 		if _, err := bob.Room(t.Context(), room); err != nil {
 			t.Errorf("the direct conversation is missing: %v", err)

@@ -54,6 +54,7 @@ func newDialogs(w *Window) *dialogs {
 		OnEnter:  w.entered,
 		OnAwait:  w.awaitRoom,
 		Rooms:    func() []chat.Room { return w.shown.View.Rooms },
+		Warnings: func() []chat.Warning { return w.shown.View.Warnings },
 		App:      w.app,
 		Win:      w.win,
 		Calls:    l.Calls,

@@ -363,9 +363,19 @@ func RoomWords(r chat.Room) string {
 	if len(r.Outsiders) > 0 {
 		text += "  " + Escape(outsiderWords(r.Outsiders))
 	}
-	for i := range r.Offers {
-		text += "  " + Escape(words.Offer(&r.Offers[i]))
+	if len(r.Offers) > 0 {
+		text += "  " + Escape(offerWords(&r))
 	}
+	return text
+}
+
+// offerWords describes the open offers to continue a room, and how to follow one. It returns "" if there are none.
+func offerWords(r *chat.Room) string {
+	var offers []string
+	for i := range r.Offers {
+		offers = append(offers, words.Offer(&r.Offers[i]))
+	}
+	text := strings.Join(offers, "  ")
 	if slices.ContainsFunc(r.Offers, func(o chat.Offer) bool { return o.Included }) {
 		text += fmt.Sprintf(" To agree: tertulia rooms follow %.12s", r.ID)
 	}

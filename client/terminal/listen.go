@@ -123,7 +123,11 @@ func (l *listener) listenOnce(
 	}
 	defer stream.Close()
 	index := a.Resume.Index()
-	if !l.post(ctx, func() { l.nowAttached(stream.Attached, index) }) {
+	var warnings []string
+	if !l.cfg.Quiet && !l.cfg.JSON {
+		warnings = lostComputerWarnings(ctx, l.node, room.ID)
+	}
+	if !l.post(ctx, func() { l.nowAttached(stream.Attached, index, warnings) }) {
 		return true, ctx.Err()
 	}
 	if l.console != nil && !l.cfg.Replay {
@@ -163,7 +167,7 @@ func (l *listener) event(ctx context.Context, stream *client.Stream) func() {
 	return func() { l.handleMessage(m, about, known, tentative) }
 }
 
-func (l *listener) nowAttached(a client.Attached, index uint64) {
+func (l *listener) nowAttached(a client.Attached, index uint64, warnings []string) {
 	l.attached = true
 	if l.console != nil && l.console.pane.welcomed {
 		l.print.status("reconnected")
@@ -171,6 +175,9 @@ func (l *listener) nowAttached(a client.Attached, index uint64) {
 	}
 	if !l.cfg.Quiet {
 		l.print.attached(a, index)
+	}
+	for _, w := range warnings {
+		l.print.status(w)
 	}
 	if l.console != nil {
 		l.console.pane.welcomed = true

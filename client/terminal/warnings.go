@@ -65,7 +65,7 @@ func orderWarning(w chat.Warning) (message, hint string) {
 		return words.AwaitedVoters(w.Members, w.Enough), majorityHint(w)
 	case chat.WarnReordered:
 		return "The order on this node was replaced by that of the computer that last recovered the room.",
-			"No message was lost, but positions and poll results that were final here may have changed."
+			"Positions and poll results that were final here may have changed."
 	case chat.WarnSplit:
 		return splitWarning(w)
 	case chat.WarnOldVoter:

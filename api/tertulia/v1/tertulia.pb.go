@@ -2337,6 +2337,7 @@ type Waiting struct {
 	Restored bool `protobuf:"varint,7,opt,name=restored,proto3" json:"restored,omitempty"`
 	// For reason `return`: `members` have left or were removed, but still have their votes.
 	// For reason `consent`: the two people no longer share a room, so the other person does not take the request.
+	// For reason `over`: the other person's only computer in the conversation is one that a group has left behind.
 	Removed bool `protobuf:"varint,8,opt,name=removed,proto3" json:"removed,omitempty"`
 	// For reason `return`: former members whose votes are missing. `members` may have taken over these votes.
 	// If they have not, their return makes nothing final.

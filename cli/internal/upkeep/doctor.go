@@ -383,7 +383,7 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 	asking := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitInviters })
 	if asking >= 0 && !reach.NamesCause(s.Warnings) {
 		x.problem("joining", fmt.Sprintf("None of the members in the invite to %s can be reached.", rooms[asking].Name),
-			"Check that their nodes are running, and that the invite was created on this network. "+firewall)
+			"Check that their nodes are running. On another network, both sides need --internet. "+firewall)
 	}
 	switch {
 	case s.Mailbox != nil:

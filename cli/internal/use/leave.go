@@ -103,8 +103,8 @@ func warnUndelivered(env command.Env, view *chat.View, id string) {
 	room, ok := roomtext.FindRoom(roomtext.Undelivered(view), id)
 	switch {
 	case ok && roomtext.IsUndeliveredRequest(&room):
-		env.Tell(fmt.Sprintf("Your request has not reached %s yet.", room.Name),
-			"Leaving withdraws it, and your messages in it will not arrive.")
+		env.Tell(fmt.Sprintf("Your last message has not reached %s yet.", room.Name),
+			"Leaving withdraws your request. Its messages may still arrive only if their computer has the request already.")
 	case ok && room.UndeliveredFiles > 0:
 		env.Tell(fmt.Sprintf("No other member of %s has a file that you sent.", room.Name),
 			"This node passes the file on the next time that it is online together with a member.")

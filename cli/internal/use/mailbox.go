@@ -104,6 +104,7 @@ type mailboxLine struct {
 	Votes   bool          `json:"votes"`
 	Full    chat.Fullness `json:"full"`
 	Dropped bool          `json:"dropped"`
+	Keeper  string        `json:"keeper,omitempty"` // the member whose computer runs the mailbox
 
 	stopped string // remark if the mailbox is a voter but makes nothing final
 }
@@ -120,6 +121,7 @@ func mailboxLines(room *chat.Room, boxes ...chat.Mailbox) (lines []mailboxLine) 
 			Votes:   b.Votes,
 			Full:    b.Full,
 			Dropped: false,
+			Keeper:  b.Keeper,
 			stopped: "",
 		})
 	}
@@ -224,7 +226,8 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 				return err
 			}
 			for _, r := range rooms {
-				if !r.Private() {
+				isKeepers := func(b chat.Mailbox) bool { return b.Keeper != "" }
+				if !r.Private() || slices.ContainsFunc(r.Mailboxes, isKeepers) {
 					lines = append(lines, mailboxLines(&r, r.Mailboxes...)...)
 				}
 			}
@@ -254,7 +257,7 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 
 // tellMoved prints a hint for the first unreachable mailbox, in case its address has changed.
 func tellMoved(env command.Env, lines []mailboxLine) {
-	if i := slices.IndexFunc(lines, func(l mailboxLine) bool { return !l.Online && !l.Dropped }); i >= 0 {
+	if i := slices.IndexFunc(lines, func(l mailboxLine) bool { return !l.Online && !l.Dropped && l.Keeper == "" }); i >= 0 {
 		env.Tell(lines[i].Name+" cannot be reached.",
 			"If the mailbox has a new address, add its new link: tertulia mailbox add LINK"+roomInHint(lines[i].RoomID))
 	}

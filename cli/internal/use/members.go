@@ -16,6 +16,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/words"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/roster"
 )
 
@@ -180,6 +181,7 @@ func removeCommand(env command.Env) *cobra.Command {
 		if names := roster.RequestsEndedByRemoval(&before); len(names) > 0 && isDevice {
 			env.Tell("The waiting requests to join have ended too: "+words.List(names)+".", "They need new invites.")
 		}
+		tellOfStrandedRequest(ctx, env, c, chat.MembersCalled(members, id))
 		tellOfUnseenDecisions(env, chat.MembersCalled(members, id))
 		tellIfStillLinked(ctx, env, c, id)
 		if slices.ContainsFunc(chat.MembersCalled(members, id), func(m chat.Member) bool { return m.State != chat.PeerConnected }) {
@@ -370,4 +372,12 @@ func comparisonWords(c chat.Comparison) string {
 			"Do not use the chat, where an impostor could answer.\n"+
 			"They can see the code by clicking your name.\n"+
 			"If the codes match, repeat the command with --match.\n", c.Code, name)
+}
+
+// tellOfStrandedRequest warns if the user's request for a direct conversation has not reached a member who was just removed.
+func tellOfStrandedRequest(ctx context.Context, env command.Env, c *client.Client, removed []chat.Member) {
+	rooms, _ := c.Rooms(ctx) // the removal has succeeded even without the list
+	if len(removed) > 0 && roomtext.AwaitsRequestTo(rooms, &removed[0]) {
+		env.Tell("Your request for a direct conversation has not reached that person, and arrives only if you share a group.", "")
+	}
 }

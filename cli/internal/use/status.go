@@ -422,7 +422,8 @@ func reachWords(say func(format string, args ...any), s chat.Status, rooms []cha
 // aloneWords explains why no peer is connected. A mailbox is meant to be always on, so its absence is named first.
 func aloneWords(rooms []chat.Room, search chat.InternetState) string {
 	for _, r := range rooms {
-		if len(r.Mailboxes) > 0 && r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved {
+		hasOwnMailbox := len(r.Mailboxes) > 0 && r.Mailboxes[0].Keeper == "" // nobody has a link of a keeper's mailbox
+		if hasOwnMailbox && r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved {
 			return fmt.Sprintf(
 				"The mailbox %s may be offline, or may have a new address. "+
 					"No member is responding either, so also check this computer's connection. "+

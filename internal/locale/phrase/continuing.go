@@ -38,6 +38,7 @@ const (
 	OfferFollowTo   = "Follow {{.Name}}"
 
 	LeftBehindMessage = "Message from a computer that was removed or left behind"
+	OverAfterTheft    = "This conversation has ended, because only the lost computer of {{.Names}} was left in it. A new one reaches their other computer."
 	LeftBehindShort   = "Careful: may reach a lost computer"
 	LeftBehindDirect  = "Careful: one of your groups has gone on without the computer of {{.Names}}. If that computer is lost, whoever has it can read and write here. In a direct conversation, only blocking keeps your undelivered messages from it."
 	MissedSettings    = "Some of the earlier changes of the name, settings or admins came too late for the offer to continue this conversation. They do not apply here, unless an admin repeats them."

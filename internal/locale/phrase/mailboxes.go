@@ -65,6 +65,8 @@ const (
 	SettlesOwnLine     = "{{.By}} marked their computer as always on, so it confirms messages"
 	YouSettle          = "You marked your computer as always on, so it confirms messages"
 	YouLetSettle       = "You marked {{.Name}} as always on, so that computer confirms messages"
+	UnsettledOwnLine   = "{{.By}} decided that their computer no longer confirms messages as an always-on computer"
+	YouUnsettledOwn    = "You decided that your computer no longer confirms messages as an always-on computer"
 	YouUnsettled       = "You decided that {{.Name}} no longer confirms messages as an always-on computer"
 
 	MailboxHas      = "Stored at the mailbox"

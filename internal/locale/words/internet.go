@@ -123,7 +123,7 @@ func barrier(b chat.Barrier) (cause, hint string) {
 		return "This node does not search for members in other networks.", searchHint
 	case chat.BarrierInviterOff:
 		return "The invite was created while the search for members in other networks was off.",
-			searchHint + " The invite remains valid. " +
+			searchHint + " That needs no new invite. " +
 				"If the inviter has already turned the search on, ask for a new invite."
 	case chat.BarrierBlocked:
 		return udpBlocked, detourHint

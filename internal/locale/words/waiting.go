@@ -313,6 +313,10 @@ func direct(room string, w chat.Waiting) string {
 	case chat.WaitBlocked:
 		return "You have blocked " + other + ". To end that: tertulia members unblock PERSON"
 	}
+	if w.Removed {
+		return "This conversation has ended, because only the lost computer of " + other + " was left in it. " +
+			"To begin another: tertulia rooms direct MEMBER"
+	}
 	return other + " has refused or left this conversation. " + refusalRule +
 		" To begin another: tertulia rooms direct MEMBER"
 }

@@ -213,9 +213,13 @@ func (s Set) recipientOptions(ctx context.Context) (options []Option, err error)
 		}
 		if c != nil {
 			options = append(options, Option{Key: r.Key, Label: c.Title(), Below: c.Known(s.Lang)})
-		} else {
-			options = append(options, Option{Key: r.Key, Label: markup.VisibleLine(r.Room.Name)})
+			continue
 		}
+		option := Option{Key: r.Key, Label: markup.VisibleLine(r.Room.Name)}
+		if present.MayReachLostComputer(v.Warnings, r.Key) {
+			option.Below = s.Lang.Tr(phrase.LeftBehindShort)
+		}
+		options = append(options, option)
 	}
 	return options, err
 }

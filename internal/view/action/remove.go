@@ -10,6 +10,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/roster"
 )
 
@@ -44,6 +45,9 @@ func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
 		}
 		if names := roster.RequestsEndedByRemoval(&now); len(names) > 0 {
 			d.Notes = append(d.Notes, s.Lang.Tr(phrase.RemoveEndsRequests, locale.Args{"Names": markup.VisibleLine(s.Lang.Names(names))}))
+		}
+		if view, _ := s.Node.View(ctx); roomtext.AwaitsRequestTo(view.Rooms, m) { // the removal does not depend on this list
+			d.Notes = append(d.Notes, s.Lang.Tr(phrase.RemoveStrandsRequest, about))
 		}
 		if now.Settings.Nearby {
 			d.Fields = append(d.Fields, Field{

@@ -86,9 +86,13 @@ func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]C
 // markLeftBehind marks the contacts whose direct conversation has a warning about a computer that was left behind.
 func markLeftBehind(all []Contact, warnings []chat.Warning) {
 	for i := range all {
-		concerns := func(w chat.Warning) bool { return w.Kind == chat.WarnLeftBehind && w.RoomID == all[i].Direct }
-		all[i].LeftBehind = slices.ContainsFunc(warnings, concerns)
+		all[i].LeftBehind = MayReachLostComputer(warnings, all[i].Direct)
 	}
+}
+
+// MayReachLostComputer reports whether a room has a warning about a computer that another group has left behind.
+func MayReachLostComputer(warnings []chat.Warning, room string) bool {
+	return slices.ContainsFunc(warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnLeftBehind && w.RoomID == room })
 }
 
 // contactBook collects contacts.

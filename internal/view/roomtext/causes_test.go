@@ -112,3 +112,14 @@ func TestBannerWarnsOfARunningCopyOfTheData(t *testing.T) {
 		t.Errorf("the banner reads %q", banner)
 	}
 }
+
+func TestARequestAwaitsItsRecipientUntilThatPersonHasItsLastMessage(t *testing.T) {
+	bob := chat.Person{ID: "b0", Name: "Bob", Owner: true}
+	request := chat.Room{Kind: chat.Direct, With: bob, Waiting: chat.Waiting{Reason: chat.WaitConsent}}
+	for received, want := range map[int]bool{1: true, 2: false} {
+		request.Last = &chat.Message{Mine: true, Received: received, Mailed: true}
+		if got := AwaitsRequestTo([]chat.Room{request}, &chat.Member{People: []chat.Person{bob}}); got != want {
+			t.Errorf("with %d receivers: %t", received, got)
+		}
+	}
+}

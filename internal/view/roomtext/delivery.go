@@ -139,3 +139,13 @@ func Undelivered(v *chat.View) []chat.Room {
 		return !lastUndelivered(&r) && !holdsForOther && !uploads
 	})
 }
+
+// AwaitsRequestTo reports whether one of the rooms is the user's request to the owner of the member m, and that person is not known to
+// have its last message. Nobody takes a request that involves a removed member.
+func AwaitsRequestTo(rooms []chat.Room, m *chat.Member) bool {
+	return slices.ContainsFunc(rooms, func(r chat.Room) bool {
+		isToMember := slices.ContainsFunc(m.People, func(p chat.Person) bool { return p.Owner && p.ID == r.With.ID })
+		hasArrived := r.Last != nil && r.Last.Received > 1
+		return isToMember && r.Waiting.Reason == chat.WaitConsent && !hasArrived
+	})
+}

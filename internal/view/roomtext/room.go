@@ -124,6 +124,8 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 		text = phrase.DeviceGone
 	case text == phrase.WaitRemoved && len(r.Waiting.Members) > 0:
 		text = phrase.WaitRemovedBy
+	case r.Waiting.Reason == chat.WaitOver && r.Waiting.Removed:
+		text = phrase.OverAfterTheft
 	case words.IsHeldByBlock(r):
 		text = phrase.WaitUnblocking
 	case awaitsLinkedDevice(r):

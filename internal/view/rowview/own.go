@@ -36,6 +36,7 @@ var ownTexts = map[string]string{
 	phrase.MailboxRemovedLine: phrase.YouRemovedMailbox,
 	phrase.SettlesOwnLine:     phrase.YouSettle,
 	phrase.SettlesLine:        phrase.YouLetSettle,
+	phrase.UnsettledOwnLine:   phrase.YouUnsettledOwn,
 	phrase.UnsettledLine:      phrase.YouUnsettled,
 }
 

@@ -474,6 +474,9 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	if text, known := ownDeviceTexts[m.Kind]; known && c.OwnDevice {
 		return tr(text, locale.Args{"Name": author})
 	}
+	if text, known := ownComputerTexts[m.Kind]; known && c.Who == chat.Called(admin, m.Tag) {
+		return tr(text, who)
+	}
 	if c.Moved {
 		return tr(phrase.MailboxMovedLine, who)
 	}
@@ -516,9 +519,6 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	case chat.KindMailboxRemoved:
 		return tr(phrase.MailboxRemovedLine, who)
 	case chat.KindSettles:
-		if c.Who == chat.Called(admin, m.Tag) {
-			return tr(phrase.SettlesOwnLine, who)
-		}
 		return tr(phrase.SettlesLine, who)
 	case chat.KindUnsettled:
 		return tr(phrase.UnsettledLine, who)
@@ -688,3 +688,6 @@ func (r *Row) WithByline(text string) string {
 
 // HasContent reports whether a message has something to copy or to forward.
 func HasContent(m chat.Message) bool { return CanRead(&m) && !m.Forgotten() }
+
+// ownComputerTexts has the lines for an administrator's decisions about their own computer.
+var ownComputerTexts = map[chat.Kind]string{chat.KindSettles: phrase.SettlesOwnLine, chat.KindUnsettled: phrase.UnsettledOwnLine}

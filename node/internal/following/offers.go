@@ -31,23 +31,56 @@ func (f *Follower) passOfferOn(old, successor *replica.Room) {
 		}
 		f.informed[at] = peer.Session
 		f.host.Go(func(ctx context.Context) {
-			var introduction []ordering.Run
-			switch {
-			case IsCutOff(ctx, f.rooms, old, f.host.Device):
-				introduction = old.IntroductionUntilRemoval(ctx)
-			case IsCutOff(ctx, f.rooms, old, d):
-				_, introduction = old.Introduction(ctx)
+			runs := f.introductionFor(ctx, old, successor, d)
+			if mayFollow {
+				runs = append(runs, firstRunOf(ctx, successor, d)...)
 			}
-			if _, err := f.host.Net.Mail(ctx, d, replica.OfferRequest(old.ID, offer, introduction...)); err != nil {
+			if _, err := f.host.Net.Mail(ctx, d, replica.OfferRequest(old.ID, offer, runs...)); err != nil {
 				old.Log.Debug("could not pass the offer on", "peer", f.rooms.NameOf(d), "err", err)
 			}
 		})
 	}
 }
 
+// introductionFor returns the entries that show d that this device is a follower, if d cannot learn that from old.
+func (f *Follower) introductionFor(ctx context.Context, old, successor *replica.Room, d ordering.DeviceKey) (runs []ordering.Run) {
+	switch v := old.View(); {
+	case !v.Member[f.host.Device] && !v.Former(f.host.Device): // this device has only copied old
+		_, runs = successor.Introduction(ctx)
+	case IsCutOff(ctx, f.rooms, old, f.host.Device):
+		runs = old.IntroductionUntilRemoval(ctx)
+	case IsCutOff(ctx, f.rooms, old, d):
+		_, runs = old.Introduction(ctx)
+	}
+	return runs
+}
+
+// firstRunOf returns a first run that d has written in r, or none.
+func firstRunOf(ctx context.Context, r *replica.Room, d ordering.DeviceKey) []ordering.Run {
+	origins, _ := r.Origins(ctx) // none while the room is stopping
+	for _, origin := range origins {
+		if origin.Device != d {
+			continue
+		}
+		for run, err := range r.Host.Store.Runs(ctx, r.ID, []ordering.Want{{Origin: origin}}, 1) {
+			if err == nil {
+				return []ordering.Run{run}
+			}
+		}
+	}
+	return nil
+}
+
 // ServeOffer stores the offer that d has sent by a [replica.OfferCall], and fetches the room from d if this device is cut off
-// from it. The reply is always empty, so that a stranger cannot tell whether this node has the room.
-func ServeOffer(ctx context.Context, rooms *registry.Registry, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
+// from it. The reply is always empty, so that a stranger cannot tell whether this node has the room. It calls followAgain if this
+// device has followed the offer before it was restored from a backup.
+func ServeOffer(
+	ctx context.Context,
+	rooms *registry.Registry,
+	d ordering.DeviceKey,
+	req wire.MailRequest,
+	followAgain func(old *replica.Room, successor ordering.RoomID),
+) wire.MailReply {
 	r := rooms.Room(req.Room)
 	if r == nil || rooms.Host.Mailbox {
 		return wire.MailReply{}
@@ -55,7 +88,8 @@ func ServeOffer(ctx context.Context, rooms *registry.Registry, d ordering.Device
 	if v := r.View(); v.Private() || v.IsLeft() {
 		return wire.MailReply{}
 	}
-	if err := r.TakePassedOffer(ctx, d, req.Data); err != nil && ctx.Err() == nil {
+	onFollowedBefore := func(successor ordering.RoomID) { followAgain(r, successor) }
+	if err := r.TakePassedOffer(ctx, d, req.Data, onFollowedBefore); err != nil && ctx.Err() == nil {
 		r.Log.Warn("could not store an offer to continue the room", "err", err)
 	}
 	isFollower := func(id ordering.RoomID) bool {

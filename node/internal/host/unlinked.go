@@ -6,20 +6,35 @@ import (
 	"tertulia/ordering"
 )
 
-// Unlinked is the set of devices that their owners have removed, according to any of the node's rooms. The zero value is
+// Unlinking is the reason why a device no longer counts as its owner's.
+type Unlinking int
+
+// The values of Unlinking. The zero value means that the device counts.
+const (
+	RemovedByOwner Unlinking = iota + 1
+	// Stolen means that the device has unlinked its owner's other device, and that a group has gone on with that one instead.
+	Stolen
+)
+
+// Unlinked is the set of devices that no longer count as their owners', according to any of the node's rooms. The zero value is
 // empty. It is safe for concurrent use.
 type Unlinked struct {
-	devices atomic.Pointer[map[ordering.DeviceKey]bool]
+	devices atomic.Pointer[map[ordering.DeviceKey]Unlinking]
 }
 
 // Set replaces the set. The caller must not modify devices afterwards.
-func (u *Unlinked) Set(devices map[ordering.DeviceKey]bool) { u.devices.Store(&devices) }
+func (u *Unlinked) Set(devices map[ordering.DeviceKey]Unlinking) { u.devices.Store(&devices) }
 
 // Has reports whether d is in the set, which may be nil.
-func (u *Unlinked) Has(d ordering.DeviceKey) bool {
+func (u *Unlinked) Has(d ordering.DeviceKey) bool { return u.Of(d) != 0 }
+
+// Of returns why d is in the set, which may be nil.
+func (u *Unlinked) Of(d ordering.DeviceKey) Unlinking {
 	if u == nil {
-		return false
+		return 0
 	}
-	devices := u.devices.Load()
-	return devices != nil && (*devices)[d]
+	if devices := u.devices.Load(); devices != nil {
+		return (*devices)[d]
+	}
+	return 0
 }

@@ -44,8 +44,10 @@ func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (h
 	if err != nil {
 		return Hosted{}, err
 	}
-	// If newcomers need an approval, a link must not reveal the addresses of more members than it names.
-	mayBeFound := !r.Host.Mailbox && !slices.Contains(r.View().Rules, chat.RuleAsk)
+	// If newcomers need an approval, a link must not reveal the addresses of more members than it names. An administrator who
+	// keeps the group going has chosen to answer, and can approve.
+	keepsAsAdmin := r.View().IsKeptHere() && r.View().Room.Admin
+	mayBeFound := !r.Host.Mailbox && (keepsAsAdmin || !slices.Contains(r.View().Rules, chat.RuleAsk))
 	foreignLimit := maxForeignInvites
 	if r.View().IsKeptHere() {
 		foreignLimit = maxKeptInvites

@@ -17,6 +17,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/p2p"
+	"tertulia/storage"
 )
 
 // The keeper of a group offers a mailbox for the direct conversations between its members (M17). This file uses such mailboxes.
@@ -69,6 +70,7 @@ func (o *round) followKeepers(ctx context.Context, r *replica.Room) {
 			o.once(retryTask{what: "note the keeper " + p2p.PeerIDOf(b.Device), where: r.ID}, func() error {
 				return o.noteKeeper(ctx, r, b.Device)
 			})
+		case o.isDraining(ctx, r, b.Device):
 		default:
 			o.once(retryTask{what: "end the keeper " + p2p.PeerIDOf(b.Device), where: r.ID}, func() error {
 				return o.endKeeper(ctx, r, b.Device)
@@ -80,6 +82,28 @@ func (o *round) followKeepers(ctx context.Context, r *replica.Room) {
 			o.once(retryTask{what: "use the keeper", where: r.ID, device: d}, func() error { return o.useKeeper(ctx, r, offered[d]) })
 		}
 	}
+}
+
+// isDraining reports whether the mailbox of a keeper must stay in a direct conversation for now, although one of the two people is no longer
+// in the keeper's group. It stays until this device is connected to it, and the other person has this device's messages or was removed.
+func (o *round) isDraining(ctx context.Context, r *replica.Room, mailbox ordering.DeviceKey) bool {
+	if _, _, isRunning := o.client.rooms.KeeperOf(mailbox); !isRunning {
+		return false
+	}
+	v := r.View()
+	if !slices.Contains(v.Connected, mailbox) {
+		return true
+	}
+	for d := range v.Member {
+		if !v.Ours(d) && o.client.rooms.WasRemoved(d) { // the mailbox would let that person follow the keeper
+			return false
+		}
+	}
+	newest, _, _, err := o.client.host.Store.Page(ctx, r.ID, storage.Query{Limit: chat.MaxPage})
+	delivered := r.DeliveredUpTo()
+	return err != nil || slices.ContainsFunc(newest, func(line storage.Row) bool {
+		return line.Kind.Said() && line.ID.Origin.Device == v.Origin.Device && line.ID.Seq > delivered[line.ID.Origin]
+	})
 }
 
 func mailedByKey(r *replica.Room, mailbox ordering.DeviceKey) string {
@@ -124,12 +148,22 @@ func (o *round) noteKeeper(ctx context.Context, r *replica.Room, mailbox orderin
 	return o.client.host.Store.Put(ctx, mailedByKey(r, mailbox), []byte(keeperUsed))
 }
 
+// drainingTime is how long a connection to a keeper's mailbox must have lasted before the mailbox is removed. Meanwhile this
+// device fetches the messages that wait there.
+const drainingTime = 10 * time.Second
+
+var errMayHoldMore = errors.New("mailing: the mailbox may have messages that this device lacks")
+
 // endKeeper removes a mailbox from a room if it was a keeper's.
 func (o *round) endKeeper(ctx context.Context, r *replica.Room, mailbox ordering.DeviceKey) error {
 	store, key := o.client.host.Store, mailedByKey(r, mailbox)
 	state, err := store.Get(ctx, key)
 	if err != nil || string(state) != keeperUsed {
 		return err
+	}
+	_, _, isRunning := o.client.rooms.KeeperOf(mailbox)
+	if isRunning && o.client.host.Connections.Age(mailbox) < drainingTime {
+		return errMayHoldMore
 	}
 	if err := o.forKeeper().Remove(ctx, r, mailbox); err != nil {
 		return err

@@ -3,6 +3,7 @@ package people
 import (
 	"testing"
 
+	"tertulia/chat/lookalike"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -48,20 +49,20 @@ func TestNamesakeOfFindsKnownPersonWithSameName(t *testing.T) {
 		{"and from the same", "Ana", book, nobody},
 		{"signs alone", "…", none, nobody},
 	} {
-		if got := as.NamesakeOf(newcomer, c.name, c.joining); got != c.want {
+		if got := as.seenFirstAs(newcomer, lookalike.Outline(c.name), c.joining); got != c.want {
 			t.Errorf("%s: %v, want %v", c.what, got[0], c.want[0])
 		}
 	}
 	as.verified[eva] = true
-	if got := as.NamesakeOf(newcomer, "Ana", none); got != eva {
+	if got := as.seenFirstAs(newcomer, lookalike.Outline("Ana"), none); got != eva {
 		t.Errorf("of two, %v is told and not the one that was verified", got[0])
 	}
 	as.Remember(book, self, []storage.Author{{Device: there, Person: newcomer, Name: "Ana", Namesake: storage.Namesake{Of: ana, SeenMS: 1}}})
-	if got := as.NamesakeOf(newcomer, "Ana", garden); got != ana {
+	if got := as.seenFirstAs(newcomer, lookalike.Outline("Ana"), garden); got != ana {
 		t.Errorf("in the next room it is the name of %v", got[0])
 	}
 	as.Remember(book, self, []storage.Author{{Device: there, Person: newcomer, Name: "Bob", Namesake: storage.Namesake{Of: bob, SeenMS: 1}}, {Device: there, Person: bob, Name: "Rob"}})
-	if got := as.NamesakeOf(bob, "Bob", none); got != nobody {
+	if got := as.seenFirstAs(bob, lookalike.Outline("Bob"), none); got != nobody {
 		t.Errorf("who had the name first takes it from %v", got[0])
 	}
 }

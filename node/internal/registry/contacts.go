@@ -141,7 +141,7 @@ func (g *Registry) FormerMemberCalled(ctx context.Context, person string) (found
 
 // OwnerOf returns the owner of a device, if some room lists that person there under the given name.
 func (g *Registry) OwnerOf(d ordering.DeviceKey, name string) (storage.Author, bool) {
-	if g.UnlinkedDevices()[d] { // it may be stolen
+	if g.UnlinkedDevices()[d] != 0 { // it may be stolen
 		return storage.Author{}, false
 	}
 	for _, r := range g.All() {
@@ -181,7 +181,7 @@ func (g *Registry) LastDevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]st
 	for _, r := range g.All() {
 		v := r.View()
 		for _, m := range v.Members {
-			isExcluded := v.Private() || m.Removed || unlinked[m.Device]
+			isExcluded := v.Private() || m.Removed || unlinked[m.Device] != 0
 			if !isExcluded && v.Authors.IsOwnDevice(m.Device, p) {
 				homes[m.Device], _ = v.Authors.NameOf(m.Device, p)
 			}
@@ -193,7 +193,7 @@ func (g *Registry) LastDevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]st
 // NameOnDevice returns the name that p has used on d in any room, even if an administrator has removed d since. It returns "" if d
 // is not known as p's, or p has unlinked d.
 func (g *Registry) NameOnDevice(d ordering.DeviceKey, p ordering.PersonKey) string {
-	if g.UnlinkedDevices()[d] {
+	if g.UnlinkedDevices()[d] != 0 {
 		return ""
 	}
 	for _, r := range g.All() {
@@ -203,19 +203,6 @@ func (g *Registry) NameOnDevice(d ordering.DeviceKey, p ordering.PersonKey) stri
 		}
 	}
 	return ""
-}
-
-// UnlinkedDevices returns the devices that their owners have removed from any room.
-func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]bool {
-	unlinked := make(map[ordering.DeviceKey]bool)
-	for _, r := range g.All() {
-		for _, m := range r.View().Members {
-			if m.Unlinked {
-				unlinked[m.Device] = true
-			}
-		}
-	}
-	return unlinked
 }
 
 // IsUnlinkedFromMember reports whether another room shows that d's owner has removed d, and that person is a member of the room
@@ -319,7 +306,7 @@ func (g *Registry) NameOf(d ordering.DeviceKey) string {
 func (g *Registry) KeeperOf(d ordering.DeviceKey) (keeper, nodeID string, isKeepers bool) {
 	for _, r := range g.All() {
 		v := r.View()
-		for member, link := range v.KeeperMailboxes() {
+		for member, link := range v.LastKeeperMailboxes() {
 			if link.Node.Device == d {
 				return v.TitleOf(member), naming.Shown(link.Username, "?"), true
 			}

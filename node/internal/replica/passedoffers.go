@@ -21,11 +21,11 @@ import (
 const OfferCall = "offer"
 
 // OfferRequest returns the OfferCall for an offer to continue a room. A follower adds its introduction for a device that
-// may not know it, and with which it does not share the room.
-func OfferRequest(room ordering.RoomID, o *roomview.Offer, introduction ...ordering.Run) wire.MailRequest {
+// may not know it, and with which it does not share the room. It adds a run that the device has written in the successor, if there is one.
+func OfferRequest(room ordering.RoomID, o *roomview.Offer, runs ...ordering.Run) wire.MailRequest {
 	var out ordering.Encoder
-	out.U16(uint16(len(introduction)))
-	for _, run := range introduction {
+	out.U16(uint16(len(runs)))
+	for _, run := range runs {
 		out.Run(run)
 	}
 	out.Raw(o.By[:])
@@ -34,15 +34,15 @@ func OfferRequest(room ordering.RoomID, o *roomview.Offer, introduction ...order
 }
 
 // splitOfferCall returns the two parts of the data of an OfferCall. Both are empty if the data is malformed.
-func splitOfferCall(data []byte) (introduction []ordering.Run, offer []byte) {
+func splitOfferCall(data []byte) (runs []ordering.Run, offer []byte) {
 	in := ordering.Decoder{B: data}
-	for range in.Count(0, MaxShown) {
-		introduction = append(introduction, in.Run())
+	for range in.Count(0, MaxShown+1) {
+		runs = append(runs, in.Run())
 	}
 	if in.Err != nil {
 		return nil, nil
 	}
-	return introduction, in.B
+	return runs, in.B
 }
 
 // parsePassedOffer reads a value of host.SettingPassedOffer: the key of the follower, the key of the author, and the text.
@@ -75,33 +75,55 @@ func (ls *lines) passedOffers(ctx context.Context) (offers []roomview.Offer, err
 
 // TakePassedOffer stores the offer in the data of an OfferCall by follower, unless the room has that offer or a later one by
 // its author. If only its introduction shows that the follower is a member, the room first fetches its entries in the background.
-func (r *Room) TakePassedOffer(ctx context.Context, follower ordering.DeviceKey, data []byte) error {
-	introduction, offer := splitOfferCall(data)
+//
+// If the call proves that this device has written in the successor, onFollowedBefore is called with that room's id afterwards.
+func (r *Room) TakePassedOffer(ctx context.Context, follower ordering.DeviceKey, data []byte, onFollowedBefore func(ordering.RoomID)) error {
+	runs, offer := splitOfferCall(data)
 	stored := slices.Concat(follower[:], offer)
 	o, ok := parsePassedOffer(stored, r.ID)
 	if !ok {
 		return nil
 	}
+	introduction, hasFollowed := r.withoutOwnRunIn(o.Successor, runs)
 	isIntroduced, err := ask(ctx, r.calls, func() bool { return r.isIntroduced(&o, introduction) })
 	if err != nil {
 		return err
 	}
+	store := func(ctx context.Context) error {
+		err := r.storePassedOffer(ctx, &o, introduction, stored)
+		if err == nil && hasFollowed {
+			onFollowedBefore(o.Successor)
+		}
+		return err
+	}
 	if !isIntroduced {
-		return r.storePassedOffer(ctx, &o, stored)
+		return store(ctx)
 	}
 	r.Host.Go(func(ctx context.Context) {
-		err := errors.Join(r.FetchFromFollower(ctx, follower), r.storePassedOffer(ctx, &o, stored))
-		if err != nil {
+		if err := errors.Join(r.FetchFromFollower(ctx, follower), store(ctx)); err != nil {
 			r.Log.Debug("could not take the offer of a follower", "peer", r.Siblings.NameOf(follower), "err", err)
 		}
 	})
 	return nil
 }
 
-func (r *Room) storePassedOffer(ctx context.Context, o *roomview.Offer, stored []byte) error {
+// withoutOwnRunIn removes the last of the unverified runs if this device has signed it in successor, and reports whether it did.
+func (r *Room) withoutOwnRunIn(successor ordering.RoomID, runs []ordering.Run) (_ []ordering.Run, isFound bool) {
+	if len(runs) == 0 {
+		return nil, false
+	}
+	last := runs[len(runs)-1]
+	if _, err := ordering.VerifyRun(last); err != nil || last.Origin().Device != r.Host.Device || last.First().Room != successor {
+		return runs, false
+	}
+	return runs[:len(runs)-1], true
+}
+
+func (r *Room) storePassedOffer(ctx context.Context, o *roomview.Offer, introduction []ordering.Run, stored []byte) error {
 	return r.calls.do(ctx, func() error {
 		isKnown := func(other roomview.Offer) bool { return other.By == o.By && other.WallMS >= o.WallMS }
-		if slices.ContainsFunc(r.View().Offers, isKnown) || !r.mayPassOn(o, o.Via) {
+		isFromFollower := r.mayPassOn(o, o.Via) || r.isIntroduced(o, introduction)
+		if slices.ContainsFunc(r.View().Offers, isKnown) || !isFromFollower {
 			return nil
 		}
 		if err := r.Host.Store.Put(ctx, r.lines.passedOffersPrefix()+hex.EncodeToString(o.Via[:]), stored); err != nil {
@@ -115,7 +137,7 @@ func (r *Room) storePassedOffer(ctx context.Context, o *roomview.Offer, stored [
 }
 
 // isIntroduced reports whether the follower that has sent o is unknown, and unverified Admit entries lead to it from a device
-// that may pass o on.
+// that may pass o on. They are entries of the successor if the follower was linked too late to become a member of this room.
 func (r *Room) isIntroduced(o *roomview.Offer, introduction []ordering.Run) bool {
 	g := r.core.Graph()
 	isUnknown := func(d ordering.DeviceKey) bool { return !g.IsMember(d) && !g.EverWent(d) }
@@ -124,7 +146,7 @@ func (r *Room) isIntroduced(o *roomview.Offer, introduction []ordering.Run) bool
 	}
 	var admitted []ordering.DeviceKey
 	for _, run := range introduction {
-		if _, err := ordering.VerifyRun(run); err != nil || !r.mayBeIntroduction(run) {
+		if _, err := ordering.VerifyRun(run); err != nil || !isIntroductionIn(r.ID, run) && !isIntroductionIn(o.Successor, run) {
 			return false
 		}
 		d, admits := run.First().Includes()

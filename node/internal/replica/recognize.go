@@ -84,7 +84,7 @@ func (r *Room) Vouch(ctx context.Context, runs []ordering.Run) error {
 // verifyIntroduction returns the verified runs of an introduction, or nil if one of them is invalid.
 func (r *Room) verifyIntroduction(runs []ordering.Run) (entries []ordering.Verified) {
 	for _, run := range runs {
-		if !r.mayBeIntroduction(run) {
+		if !isIntroductionIn(r.ID, run) {
 			return nil
 		}
 		v, err := r.transfers.verify(run)

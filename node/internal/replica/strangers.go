@@ -138,7 +138,7 @@ func (r *Room) Reintroduce(ctx context.Context, mailbox ordering.DeviceKey) erro
 // handleIntroduction handles an entry that an unknown peer pushed to prove that it is a member or mailbox. It reports
 // whether the entry was examined, whether or not it was valid.
 func (r *Room) handleIntroduction(d ordering.DeviceKey, run ordering.Run) bool {
-	if !r.mayBeIntroduction(run) || r.Host.Connections.CountShown(d) > MaxShown {
+	if !isIntroductionIn(r.ID, run) || r.Host.Connections.CountShown(d) > MaxShown {
 		return false
 	}
 	v, err := r.transfers.verify(run)
@@ -159,12 +159,12 @@ func (r *Room) handleIntroduction(d ordering.DeviceKey, run ordering.Run) bool {
 	}) == nil
 }
 
-// mayBeIntroduction reports whether an unverified run is a single entry of this room that admits or appoints a device.
-func (r *Room) mayBeIntroduction(run ordering.Run) bool {
+// isIntroductionIn reports whether an unverified run is a single entry of room that admits or appoints a device.
+func isIntroductionIn(room ordering.RoomID, run ordering.Run) bool {
 	_, admits := run.First().Includes()
 	decision, _ := entrytext.DecisionIn(run.First())
 	appoints := decision.Deed == ordering.Appoint
-	isOneEntryOfRoom := len(run.Entries) == 1 && run.First().Room == r.ID
+	isOneEntryOfRoom := len(run.Entries) == 1 && run.First().Room == room
 	return isOneEntryOfRoom && (admits || appoints)
 }
 

@@ -26,9 +26,17 @@ func (v *View) MayHoldDirect(d ordering.DeviceKey) bool {
 }
 
 // KeeperMailboxes returns the links of the mailboxes that the members use for their direct conversations, by keeper.
-func (v *View) KeeperMailboxes() (links map[ordering.DeviceKey]invite.Mailbox) {
+func (v *View) KeeperMailboxes() map[ordering.DeviceKey]invite.Mailbox {
+	if !v.Inside() {
+		return nil
+	}
+	return v.LastKeeperMailboxes()
+}
+
+// LastKeeperMailboxes is like KeeperMailboxes. If this device is no longer a member, it returns the last links that it has seen.
+func (v *View) LastKeeperMailboxes() (links map[ordering.DeviceKey]invite.Mailbox) {
 	for d, text := range v.Keepers {
-		if !v.MayHoldDirect(d) || !v.Inside() {
+		if !v.MayHoldDirect(d) {
 			continue
 		}
 		link, err := invite.ParseMailbox(text)

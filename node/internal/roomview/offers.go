@@ -170,9 +170,13 @@ func (v *View) Summary(o *Offer) chat.Offer {
 	if !v.Member[by] && !v.Former(by) { // the author has joined since this device last had entries from the followers
 		by = o.Via
 	}
+	title := v.TitleOf(by)
+	if owner, hasOwner := v.Authors.Owner(by); hasOwner && v.wasUnlinked(by) { // the title of a former device has only a tag
+		title = chat.ComputerName(owner.Name, v.Names[by])
+	}
 	return chat.Offer{
 		Successor: o.Successor.String(),
-		By:        v.TitleOf(by),
+		By:        title,
 		Relayed:   by != o.By,
 		LeftOut:   v.leftOutBy(o),
 		FollowOn:  v.followingDevice(o),
@@ -231,7 +235,7 @@ func (v *View) leftOutBy(o *Offer) (names []string) {
 	for _, m := range v.Members {
 		isRemovedSince := v.RemovedAtMS[m.Device] > o.LostMS && o.LostMS < o.WallMS
 		wasMemberAtLoss := !m.Former || isRemovedSince
-		comesAlong := slices.Contains(o.Kept, m.Device) || v.includedSibling(m.Device, o) != nil
+		comesAlong := slices.Contains(o.Kept, m.Device) || v.includedSibling(m.Device, o) != nil || v.replacesIncluded(m.Device, o)
 		if wasMemberAtLoss && !comesAlong {
 			names = append(names, v.ComputerOf(m.Device))
 		}
@@ -248,6 +252,14 @@ func (v *View) includedSibling(d ordering.DeviceKey, o *Offer) *ordering.DeviceK
 		return nil
 	}
 	return &siblings[i]
+}
+
+// replacesIncluded reports whether d's owner has given up a device that an offer includes, and the offer does not leave d behind. That
+// device has usually brought d along first.
+func (v *View) replacesIncluded(d ordering.DeviceKey, o *Offer) bool {
+	isIncluded := func(sibling ordering.DeviceKey) bool { return slices.Contains(o.Kept, sibling) }
+	isLost := func(sibling ordering.DeviceKey) bool { return slices.Contains(o.Without, sibling) }
+	return slices.ContainsFunc(v.GivenUpDevicesWith(d), isIncluded) && !isLost(d) && !slices.ContainsFunc(v.DevicesWith(d), isLost)
 }
 
 // followingDevice returns the value of [chat.Offer.FollowOn].

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/storage"
@@ -117,10 +118,16 @@ func (v *View) Over() bool {
 		}
 		hasGone = hasGone || m.Former
 		hasLeft = hasLeft || m.Former && !m.Removed
-		stays = stays || !m.Former && !v.HasDeparted(m.Device)
+		isStolen := v.Unlinked.Of(m.Device) == host.Stolen
+		stays = stays || !m.Former && !v.HasDeparted(m.Device) && !isStolen
 	}
 	isRefused := hasLeft && v.Pair.Began && !v.Authors.Joined(v.Pair.Other)
 	return hasGone && !stays || isRefused
+}
+
+// hasStolenMember reports whether one of the members is a device in the state host.Stolen.
+func (v *View) hasStolenMember() bool {
+	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return !m.Former && v.Unlinked.Of(m.Device) == host.Stolen })
 }
 
 // LacksOtherPerson reports whether the room is a direct conversation without any device of the other person.
@@ -173,7 +180,8 @@ func (v *View) ShowPair(onlineElsewhere bool) {
 	}
 	switch reason := v.pairWaits(); {
 	case reason != "":
-		c.Waiting = chat.Waiting{Reason: reason, Members: []string{c.Name}, Removed: v.Pair.Blocked && v.Over()}
+		c.Waiting = chat.Waiting{Reason: reason, Members: []string{c.Name}}
+		c.Waiting.Removed = v.Over() && (v.Pair.Blocked || v.hasStolenMember())
 	case !c.Waiting.Restored && c.Waiting.Reason != chat.WaitSplit: // these two waits do not end by themselves
 		c.Waiting = chat.Waiting{}
 	}

@@ -87,12 +87,12 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		s.Canvas.Focus(to.Entry)
 	}
 	all := d.Rooms()
-	to.offer(actions, all, nil)
+	to.offer(actions, all, nil, d.Warnings())
 	s.Show()
 	to.FitInto(s)
 	rooms.WithContacts(d.Calls, d.Node, all, func(contacts []present.Contact, err error) {
 		s.Fail(err)
-		to.offer(actions, all, contacts)
+		to.offer(actions, all, contacts, d.Warnings())
 		to.FitInto(s)
 	})
 }

@@ -23,7 +23,7 @@ func newRecipients(hint string) recipients {
 }
 
 // offer lists the recipients.
-func (p recipients) offer(actions action.Set, all []chat.Room, contacts []present.Contact) {
+func (p recipients) offer(actions action.Set, all []chat.Room, contacts []present.Contact, warnings []chat.Warning) {
 	var items []kit.PickItem
 	for _, r := range actions.Recipients(all, contacts) {
 		var item kit.PickItem
@@ -31,6 +31,9 @@ func (p recipients) offer(actions action.Set, all []chat.Room, contacts []presen
 			item = rooms.RoomItem(r.Room, contacts)
 		} else {
 			item = rooms.ContactItem(r.Contact)
+		}
+		if r.Room != nil && !r.Room.Private() && present.MayReachLostComputer(warnings, r.Key) {
+			item.By, item.Text = "", kit.Tr(phrase.LeftBehindShort)
 		}
 		item.Key = r.Key
 		items = append(items, item)

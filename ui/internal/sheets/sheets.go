@@ -60,6 +60,8 @@ type Host struct {
 	ChoosePicture func(chosen func(path string))
 	// Rooms returns the rooms in the list.
 	Rooms func() []chat.Room
+	// Warnings returns the warnings about the node and its rooms.
+	Warnings func() []chat.Warning
 
 	App    fyne.App
 	Win    fyne.Window

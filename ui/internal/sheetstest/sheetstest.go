@@ -174,6 +174,7 @@ func New(t *testing.T, lang locale.Language) *Stage {
 	s.Node.People = fakenode.ThreeMembers()
 	s.Session = present.Open(s.Node, nil, lang, func(f func()) { s.Posts <- f })
 	s.Host = &sheets.Host{
+		Warnings: func() []chat.Warning { return nil },
 		App:      app,
 		Win:      win,
 		Calls:    s.Session.Calls,
