@@ -133,8 +133,8 @@ var patches = []struct {
 	{
 		bug:   "P11: a replica with a shorter list is not shown that its order differs",
 		file:  "room/status.go",
-		right: "own != theirs.OrderHash &&",
-		wrong: "own != theirs.OrderHash && false &&",
+		right: "own != theirs.OrderHash {",
+		wrong: "own != theirs.OrderHash && false {",
 		scene: "p11_shorter_list_gets_a_snapshot",
 	},
 	{
