@@ -162,6 +162,8 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 		banner = lang.Tr(phrase.NoNetworkWait)
 	case mailboxFails && w.Kind != chat.WarnMailboxDropped:
 		banner = strings.TrimSpace(apart + "\n" + mailboxFailureText(lang, r))
+	case w.Kind == chat.WarnMailboxAway: // the absent voter may also be the only relay between the members
+		banner = strings.TrimSpace(apart + "\n" + cause)
 	case cause != "":
 		banner = cause
 	case apart != "":

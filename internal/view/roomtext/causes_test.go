@@ -123,3 +123,14 @@ func TestARequestAwaitsItsRecipientUntilThatPersonHasItsLastMessage(t *testing.T
 		}
 	}
 }
+
+func TestAnAbsentKeeperDoesNotHideThatAMemberIsOutOfReach(t *testing.T) {
+	v := chat.View{Warnings: []chat.Warning{
+		{Kind: chat.WarnMailboxAway, RoomID: "a", Members: []string{"Ana"}, Member: true},
+		{Kind: chat.WarnOutOfReach, Members: []string{"Bob"}, Affects: []string{"a"}},
+	}}
+	banner, _ := RoomTexts(locale.English, &v, &chat.Room{ID: "a", State: chat.Joined, Members: 3})
+	if !strings.Contains(banner, "Ana") || !strings.Contains(banner, "Bob") {
+		t.Errorf("the banner reads %q", banner)
+	}
+}
