@@ -66,7 +66,6 @@ func TestValuesSurviveTheAPIRoundTrip(t *testing.T) {
 	last.EarlierReaders = []chat.Person{ana}
 	last.Blocked, last.Implied, last.Change.OwnDevice, last.Change.Phone, last.Change.Moved = true, true, true, true, true
 	last.Change.Lapsed = true
-	last.Change.Keeper = true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull, Arriving: true, Unfetched: true, Width: 3, Height: 4, Blur: "00TI:j", Duration: time.Second, Waveform: "ab"}
 	last.Timer, last.Disappeared, last.OriginalDisappeared = time.Hour, true, true
 	last.Album, last.Card, last.Mailed = "a1", chat.CardPoll, true

@@ -211,7 +211,6 @@ type Change struct {
 	OwnDevice bool
 	Phone     bool // Who is a person on a phone
 	Moved     bool // KindMailboxAdded: only an existing mailbox's address changed
-	Keeper    bool // KindMailboxAdded, KindMailboxRemoved: the change follows a keeper of a shared group, and is nobody's choice
 	Lapsed    bool // KindRule: the rule ended because the last administrator left or stepped down
 }
 

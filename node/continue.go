@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -174,6 +175,9 @@ func (n *Node) planOffer(ctx context.Context, r *replica.Room, o chat.ContinueOp
 	case !o.LostSince.IsZero() && len(offer.Without) == 0:
 		return offer, nil, chat.Errorf(chat.CodeInvalid, "A time of loss needs a computer to leave behind.")
 	}
+	if err := addUnlinkedHosts(ctx, r, &offer); err != nil {
+		return offer, nil, err
+	}
 	legacy, err := r.Legacy(ctx, &offer)
 	if err != nil {
 		return offer, nil, err
@@ -191,6 +195,29 @@ func (n *Node) planOffer(ctx context.Context, r *replica.Room, o chat.ContinueOp
 	}
 	offer.Settings = legacy.Digest()
 	return offer, legacy, nil
+}
+
+// addUnlinkedHosts also leaves behind each unlinked device through which one of offer.Without has come in since the loss. A finder can
+// link a computer and unlink the lost one there. Nobody can name the lost one then, and undoing its unlinking would bring it back.
+func addUnlinkedHosts(ctx context.Context, r *replica.Room, offer *roomview.Offer) error {
+	named := slices.Clone(offer.Without)
+	for _, d := range slices.SortedFunc(maps.Keys(r.View().UnlinkedAtMS), ordering.DeviceKey.Compare) {
+		if slices.Contains(named, d) || r.View().UnlinkedAtMS[d] <= offer.LostMS {
+			continue
+		}
+		ifLost, err := r.Legacy(ctx, &roomview.Offer{By: offer.By, Without: []ordering.DeviceKey{d}, LostMS: offer.LostMS})
+		if err != nil {
+			return err
+		}
+		owner, _ := r.View().Authors.Owner(d)
+		isNamedSibling := func(guest ordering.DeviceKey) bool {
+			return slices.Contains(named, guest) && r.View().Authors.IsOwnDevice(guest, owner.Person)
+		}
+		if slices.ContainsFunc(ifLost.Guests, isNamedSibling) {
+			offer.Without = append(offer.Without, d)
+		}
+	}
+	return nil
 }
 
 // devicesToLeaveBehind resolves the given member names to the devices of r, and returns these sorted.

@@ -339,7 +339,6 @@ func TestRestoredAuthorOfAnOfferWhomTheFinderHasRemovedFollowsAndLosesNothing(t 
 		bob.tell("after the restore")
 		switchOn(cid)
 		time.Sleep(meetingTime)
-		bob.follows()
 		for _, r := range []*rig{bob, cid} {
 			r.untilSays("after the restore", "in the successor")
 		}

@@ -294,6 +294,8 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 						hasPhones[id] = true
 						err = errors.Join(err, n.phones.Move(ctx, old, successor))
 					}
+				case isInside(n.rooms.Newest(successor)):
+					follower.FetchIfCutOff(ctx, old, n.rooms.Newest(successor))
 				}
 				if err != nil && ctx.Err() == nil {
 					old.Log.Warn("could not finish following the room to its successor", "err", err)

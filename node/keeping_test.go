@@ -307,3 +307,34 @@ func TestKeeperDeliversTheDirectMessagesOfAMemberWhoHasLeftTheGroupSince(t *test
 		}
 	})
 }
+
+func TestFirstDirectMessageReachesTheKeeperSoonAfterALongOutage(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, _ := familyWithKeeper(t)
+		switchOff(ana)
+		switchOn(bob)
+		room, _ := bob.writeTo("Cid", "hello")
+		time.Sleep(20 * time.Minute)
+		switchOn(ana)
+		time.Sleep(meetingTime)
+		if last := bob.state(room).Last; last.Text != "hello" || !last.Mailed {
+			t.Errorf("the last line is %+v", last)
+		}
+	})
+}
+
+func TestKeepersMailboxDoesNotStartWithTheInternetChoiceOfItsLastRun(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, _, _ := familyWithKeeper(t)
+		ana.keeper.mu.Lock()
+		defer ana.keeper.mu.Unlock()
+		noError(t, ana.keeper.mailbox.node.host.Store.Put(t.Context(), host.SettingInternet, []byte("true")))
+		ana.keeper.mailbox.stop()
+		ana.keeper.mailbox = must(ana.startKeeperMailbox(ana.host.Ctx))(t)
+		if isOn, _ := ana.keeper.mailbox.node.host.InternetChoice(); isOn {
+			t.Error("the search is on")
+		}
+	})
+}

@@ -227,8 +227,10 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if err := checkMailbox(n.cfg, h.Mailbox); err != nil {
 		return err
 	}
-	if err := h.LoadInternetChoice(ctx, n.cfg.Internet); err != nil {
-		return err
+	if isKeepersMailbox := n.cfg.users != nil; !isKeepersMailbox { // that one starts with the search off, and then follows its keeper
+		if err := h.LoadInternetChoice(ctx, n.cfg.Internet); err != nil {
+			return err
+		}
 	}
 	p, err := people.Load(ctx, h)
 	rooms.Host = h

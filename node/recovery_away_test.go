@@ -468,7 +468,7 @@ func TestRecoveryKeepsTheMessagesOfBothCopiesOfAVoter(t *testing.T) {
 		cid.restore(copied)
 		switchOn(bob, cid)
 		cid.host.Net.Meet(bob.Addrs())
-		id := cid.tell("by the cpoy")
+		id := cid.tell("a draft")
 		bob.untilFinal(must(cid.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: id, Text: "by the copy"}))(t).ID)
 		bob.untilFinal(bob.tell("an answer"))
 		switchOff(cid)

@@ -156,7 +156,6 @@ func ChatMessage(m *pb.Message) chat.Message {
 			Phone:     m.GetChange().GetPhone(),
 			Moved:     m.GetChange().GetMoved(),
 			Lapsed:    m.GetChange().GetLapsed(),
-			Keeper:    m.GetChange().GetKeeper(),
 		},
 		Bot:             m.GetBot(),
 		Verified:        m.GetVerified(),
@@ -708,7 +707,6 @@ func change(c chat.Change) *pb.Change {
 		Phone:     c.Phone,
 		Moved:     c.Moved,
 		Lapsed:    c.Lapsed,
-		Keeper:    c.Keeper,
 	}
 }
 

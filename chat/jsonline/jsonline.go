@@ -313,17 +313,11 @@ func changed(m *chat.Message) string {
 	case chat.KindDemoted:
 		return by + " withdrew the rights of " + c.Who + " as an administrator"
 	case chat.KindMailboxAdded:
-		if c.Keeper {
-			return "the mailbox " + c.Who + " of one of your groups now keeps these messages for whoever is away, but cannot read them"
-		}
 		if c.Moved {
 			return by + " updated the address of the mailbox " + c.Who
 		}
 		return by + " added the mailbox " + c.Who + ", which keeps messages but cannot read them"
 	case chat.KindMailboxRemoved:
-		if c.Keeper {
-			return "the mailbox " + c.Who + " no longer keeps these messages"
-		}
 		return by + " removed the mailbox " + c.Who
 	case chat.KindSettles:
 		return by + " decided: " + c.Who + " settles the order"

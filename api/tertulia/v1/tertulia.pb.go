@@ -2195,9 +2195,7 @@ type Change struct {
 	// For `mailbox-added`: only the address of an existing mailbox changed.
 	Moved bool `protobuf:"varint,9,opt,name=moved,proto3" json:"moved,omitempty"`
 	// For `rule`: the rule ended because the last administrator left or stepped down.
-	Lapsed bool `protobuf:"varint,10,opt,name=lapsed,proto3" json:"lapsed,omitempty"`
-	// For `mailbox-added` and `mailbox-removed`: the change follows a keeper of a shared group, and is nobody's choice.
-	Keeper        bool `protobuf:"varint,11,opt,name=keeper,proto3" json:"keeper,omitempty"`
+	Lapsed        bool `protobuf:"varint,10,opt,name=lapsed,proto3" json:"lapsed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2298,13 +2296,6 @@ func (x *Change) GetMoved() bool {
 func (x *Change) GetLapsed() bool {
 	if x != nil {
 		return x.Lapsed
-	}
-	return false
-}
-
-func (x *Change) GetKeeper() bool {
-	if x != nil {
-		return x.Keeper
 	}
 	return false
 }
@@ -17891,7 +17882,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aVersion\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12 \n" +
 	"\ftime_unix_ms\x18\x02 \x01(\x03R\n" +
-	"timeUnixMs\"\xf7\x01\n" +
+	"timeUnixMs\"\xdf\x01\n" +
 	"\x06Change\x12\x10\n" +
 	"\x03who\x18\x01 \x01(\tR\x03who\x12\x10\n" +
 	"\x03old\x18\x02 \x01(\tR\x03old\x12\x10\n" +
@@ -17904,8 +17895,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05phone\x18\b \x01(\bR\x05phone\x12\x14\n" +
 	"\x05moved\x18\t \x01(\bR\x05moved\x12\x16\n" +
 	"\x06lapsed\x18\n" +
-	" \x01(\bR\x06lapsed\x12\x16\n" +
-	"\x06keeper\x18\v \x01(\bR\x06keeper\"\xa3\x02\n" +
+	" \x01(\bR\x06lapsed\"\xa3\x02\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +

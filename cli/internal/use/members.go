@@ -374,10 +374,11 @@ func comparisonWords(c chat.Comparison) string {
 			"If the codes match, repeat the command with --match.\n", c.Code, name)
 }
 
-// tellOfStrandedRequest warns if the user's request for a direct conversation has not reached a member who was just removed.
+// tellOfStrandedRequest warns if the user's request for a direct conversation may not have reached a member who was just removed.
 func tellOfStrandedRequest(ctx context.Context, env command.Env, c *client.Client, removed []chat.Member) {
 	rooms, _ := c.Rooms(ctx) // the removal has succeeded even without the list
 	if len(removed) > 0 && roomtext.AwaitsRequestTo(rooms, &removed[0]) {
-		env.Tell("Your request for a direct conversation has not reached that person, and arrives only if you share a group.", "")
+		env.Tell("That person has not accepted your request for a direct conversation.",
+			"If it has not arrived yet, it arrives only while you share a group.")
 	}
 }

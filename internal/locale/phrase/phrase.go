@@ -174,7 +174,7 @@ const (
 	DemoteInvites        = "Invites that {{.Name}} made stop working."
 	RemoveTitle          = "Remove {{.Name}}?"
 	RemoveSure           = "{{.Name}} will no longer get messages from “{{.Room}}” or write there. All invite links stop working too, but codes for phones stay valid. Members who are offline follow this only once they learn of it. What {{.Name}} writes before learning of it may still arrive."
-	RemoveStrandsRequest = "Your request for a direct conversation has not reached {{.Name}} yet, and may never arrive after the removal."
+	RemoveStrandsRequest = "{{.Name}} has not accepted your request for a direct conversation. If it has not arrived yet, it arrives only while you share a group."
 	RemoveEndsRequests   = "The waiting requests to join end too: {{.Names}}. Let them in first, or send them new invites afterwards."
 	RemoveStopsOrder     = "As far as this computer knows, the order of messages depends on {{.Name}}’s computer, which is offline. After the removal, new messages still arrive, but get no final position until that computer is online once more, or whoever began the conversation repairs the order."
 	Fingerprint          = "Computer’s code"

@@ -480,9 +480,6 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	if c.Moved {
 		return tr(phrase.MailboxMovedLine, who)
 	}
-	if text, known := keeperTexts[m.Kind]; known && c.Keeper {
-		return tr(text, who)
-	}
 	switch m.Kind {
 	case chat.KindJoined:
 		return tr(joinedText(m), locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
@@ -671,12 +668,6 @@ func MayEdit(m *chat.Message) bool {
 
 // MayAnswer reports whether m can get replies, reactions and pins, in a room in which the reader may write.
 func MayAnswer(m *chat.Message) bool { return CanRead(m) && !earlier.Is(m.ID) }
-
-// keeperTexts has the lines about the mailbox of a group's keeper.
-var keeperTexts = map[chat.Kind]string{
-	chat.KindMailboxAdded:   phrase.KeeperMailboxLine,
-	chat.KindMailboxRemoved: phrase.KeeperMailboxEndLine,
-}
 
 // ownDeviceTexts holds the notices for a person linking or removing one of their own devices.
 var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: phrase.DeviceLinked, chat.KindRemoved: phrase.DeviceRemoved}

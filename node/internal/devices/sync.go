@@ -118,9 +118,9 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 			b.Observe(people.ChoiceOf(people.ChoiceHideRead, r.ID), chosenIf(v.Room.Settings.HideRead), now)
 			b.Observe(people.ChoiceOf(people.ChoicePinned, r.ID), chosenIf(v.Room.Settings.Pinned), now)
 			b.Observe(people.ChoiceOf(people.ChoiceArchived, r.ID), chosenIf(v.Room.Settings.Archived), now)
-			if old := ds.rooms.Predecessor(r.ID); old != nil {
-				b.Observe(people.ChoiceOf(people.ChoiceFollowed, r.ID), old.ID.String(), now)
-			}
+		}
+		if old := ds.rooms.Predecessor(r.ID); old != nil && isStaying(ds.rooms.Newest(r).View()) {
+			b.Observe(people.ChoiceOf(people.ChoiceFollowed, r.ID), old.ID.String(), now)
 		}
 	}
 	ds.reopenLostInvites(b)

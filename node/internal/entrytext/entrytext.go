@@ -113,7 +113,7 @@ func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 
 // InPair adjusts a line for a private room. It hides the two people's joins and the appointment of
 // administrator devices. It also hides that the requester adopted the recipient's mailbox, which would look
-// like the requester's own choice. Deletions by an administrator have no effect, so neither person can delete
+// like the requester's own choice, and the same for the mailbox of a group's keeper. Deletions by an administrator have no effect, so neither person can delete
 // the other's messages.
 func InPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
 	if p == (ordering.Pair{}) {
@@ -124,8 +124,9 @@ func InPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
 	isJoinOfPair := e.Kind == ordering.LineJoined && (l.SenderKey == p.From || l.SenderKey == p.To)
 	enablesMailbox := (d.Deed == ordering.Mailbox || d.Deed == ordering.Settle) && d.On
 	enclosesCopy := d.Deed == ordering.SetTimer && clientid.Merged.Marks(e.Kind, e.Client.ID)
+	followsKeeper := d.Deed == ordering.Mailbox && e.Client != nil && clientid.MailboxKeeper.Marks(e.Kind, e.Client.ID)
 	switch {
-	case isJoinOfPair, enclosesCopy, d.Deed == ordering.Appoint, enablesMailbox && asked:
+	case isJoinOfPair, enclosesCopy, followsKeeper, d.Deed == ordering.Appoint, enablesMailbox && asked:
 		// A change without a target is not shown.
 		l.Changes = true
 		l.ReplyTo = nil

@@ -22,7 +22,13 @@ func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, 
 	}
 	return slices.ContainsFunc(v.Followed, func(id ordering.RoomID) bool {
 		successor := rooms.Room(id)
-		if successor == nil || !successor.View().Member[d] || successor.View().Bars(d) {
+		if successor == nil {
+			return false
+		}
+		if newest := rooms.Newest(successor); newest.View().Member[d] { // d may be cut off from the rooms in between too
+			successor = newest
+		}
+		if !successor.View().Member[d] || successor.View().Bars(d) {
 			return false
 		}
 		if v.Member[d] || v.Former(d) {
@@ -45,6 +51,12 @@ func isRemovedByFinder(ctx context.Context, old *replica.Room, d ordering.Device
 	return !old.View().Legacy.HasRemoved(d) && old.WasRemovedByLeftBehind(ctx, d)
 }
 
+// fetchIn identifies the fetches of an earlier room from a member of a successor.
+type fetchIn struct {
+	old  ordering.RoomID
+	from deviceIn
+}
+
 // fetchFrom identifies a fetch by the connection and the follower's instance, which is new after a restore.
 type fetchFrom struct {
 	session uint64
@@ -54,13 +66,14 @@ type fetchFrom struct {
 	entries   uint64 // the size of the old room on this device
 }
 
-// fetchIfCutOff fetches old from each connected follower, if that follower or this device is cut off from it. It does so once per
-// connection, and again when old has grown. A follower that is cut off is also sent the offer, which makes it fetch in turn.
-func (f *Follower) fetchIfCutOff(ctx context.Context, old, successor *replica.Room) {
+// FetchIfCutOff fetches old from each connected member of successor, which may be a later one than old's own, if that
+// follower or this device is cut off from it. It does so once per connection, and again when old has grown.
+// A follower that is cut off is also sent the offer, which makes it fetch in turn.
+func (f *Follower) FetchIfCutOff(ctx context.Context, old, successor *replica.Room) {
 	offer := old.View().OfferOf(successor.ID, successor.View().Creator())
 	for _, follower := range successor.View().Order.Replicas {
 		d := follower.Origin.Device
-		at := deviceIn{successor.ID, d}
+		at := fetchIn{old.ID, deviceIn{successor.ID, d}}
 		_, hasJoined := successor.View().Authors.Owner(d)
 		fetch := fetchFrom{f.host.Connections.SessionOf(d), follower.Origin, hasJoined, old.View().Entries}
 		if fetch.session == 0 || f.fetched[at] == fetch {

@@ -37,10 +37,10 @@ type Follower struct {
 	rooms *registry.Registry
 	node  node
 
-	asked    map[deviceIn]uint64    // the connection on which each device was last asked for a missing old room
-	informed map[deviceIn]uint64    // the connection on which each device was last sent the offer
-	fetched  map[deviceIn]fetchFrom // the last fetch of the old room from each device
-	removed  map[deviceIn]bool      // the attempted removals, so that a decision without effect is not repeated
+	asked    map[deviceIn]uint64   // the connection on which each device was last asked for a missing old room
+	informed map[deviceIn]uint64   // the connection on which each device was last sent the offer
+	fetched  map[fetchIn]fetchFrom // the last fetch of the old room from each device
+	removed  map[deviceIn]bool     // the attempted removals, so that a decision without effect is not repeated
 }
 
 // New returns a Follower for a node's rooms.
@@ -51,7 +51,7 @@ func New(h *host.Host, rooms *registry.Registry, n node) *Follower {
 		node:     n,
 		asked:    make(map[deviceIn]uint64),
 		informed: make(map[deviceIn]uint64),
-		fetched:  make(map[deviceIn]fetchFrom),
+		fetched:  make(map[fetchIn]fetchFrom),
 		removed:  make(map[deviceIn]bool),
 	}
 }
@@ -62,6 +62,6 @@ func (f *Follower) Update(ctx context.Context, old, successor *replica.Room) err
 		return err
 	}
 	f.passOfferOn(old, successor)
-	f.fetchIfCutOff(ctx, old, successor)
+	f.FetchIfCutOff(ctx, old, successor)
 	return errors.Join(f.unlinkLost(ctx, old, successor), f.repeatRemovals(ctx, old, successor))
 }

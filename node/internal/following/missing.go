@@ -25,7 +25,7 @@ func (f *Follower) FetchMissingPredecessors(book devicebook.Book) {
 	}
 	for _, successor := range f.rooms.All() {
 		oldID, isFollowed := devicebook.ID(book[people.ChoiceOf(people.ChoiceFollowed, successor.ID)].Value)
-		v := successor.View()
+		v := f.rooms.Newest(successor).View() // successor may be a copy itself
 		_, hasNamedOwner := v.Authors.Owner(f.host.Device)
 		if !isFollowed || !v.Inside() || !hasNamedOwner || f.rooms.Room(oldID) != nil {
 			continue
@@ -45,7 +45,7 @@ func (f *Follower) FetchMissingPredecessors(book devicebook.Book) {
 	}
 }
 
-// copyPredecessor starts a copy of the room old, if the follower d serves it. Follower.fetchIfCutOff completes the copy.
+// copyPredecessor starts a copy of the room old, if the follower d serves it. Follower.FetchIfCutOff completes the copy.
 func (f *Follower) copyPredecessor(ctx context.Context, old, successor ordering.RoomID, d ordering.DeviceKey) error {
 	genesis, err := f.awaitGenesis(ctx, old, d)
 	if err != nil {

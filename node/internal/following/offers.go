@@ -24,7 +24,9 @@ func (f *Follower) passOfferOn(old, successor *replica.Room) {
 		isRemovedSince := isExcludedLater && !old.View().Legacy.HasRemoved(d)
 		mayFollow := v.Member[d] && !v.Bars(d)
 		isLeftBehind := slices.Contains(offer.Without, d)
-		isConcerned := mayFollow || isRemovedSince || isLeftBehind
+		// A removed follower gets no entries of old, and so does not know the devices that have joined it since.
+		mayBeNewer := old.View().Removed && peer.Rooms[old.ID] && !old.View().Member[d] && !old.View().Former(d)
+		isConcerned := mayFollow || isRemovedSince || isLeftBehind || mayBeNewer
 		at := deviceIn{successor.ID, d}
 		if f.informed[at] == peer.Session || !isConcerned {
 			continue

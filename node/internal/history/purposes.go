@@ -28,8 +28,6 @@ func (h *History) addPurpose(ctx context.Context, r *replica.Room, m *chat.Messa
 		}
 	case clientid.MailboxMoved:
 		m.Change.Moved = m.Kind == chat.KindMailboxAdded
-	case clientid.MailboxKeeper:
-		m.Change.Keeper = m.Kind == chat.KindMailboxAdded || m.Kind == chat.KindMailboxRemoved
 	case clientid.Lapsed:
 		m.Change.Lapsed = m.Kind == chat.KindRule && m.Change.Old != ""
 	case clientid.Release, clientid.Received, clientid.Newcomer, clientid.JoinRequest, clientid.AbsentDevice,

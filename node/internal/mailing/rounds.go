@@ -129,7 +129,10 @@ func (o *round) once(c retryTask, do func() error) bool {
 		return true
 	}
 	session := o.client.host.Connections.Where(func(host.Peer) bool { return true })[c.device].Session
-	if !time.Now().Before(x.again) || session > x.session {
+	if session > x.session {
+		x.again, x.pause = time.Time{}, 0
+	}
+	if !time.Now().Before(x.again) {
 		err := errUnreached
 		if !o.unreached[c.device] {
 			err = do()

@@ -52,8 +52,8 @@ func (g *Registry) LostSinceMS(successor *roomview.View) (wallMS int64, wasLost 
 	return 0, false
 }
 
-// MissedByOffer returns the other members of a successor that its offer has included, although they had been removed from the
-// room that it continues. A member that was removed from the successor and invited again does not count.
+// MissedByOffer returns the other members of a successor that its offer has included, although they had been removed or unlinked
+// in the room that it continues. A member that was removed from the successor and invited again does not count.
 func (g *Registry) MissedByOffer(successor *roomview.View) (devices []ordering.DeviceKey) {
 	predecessor := g.Predecessor(successor.Meta.ID)
 	if predecessor == nil {
@@ -66,7 +66,8 @@ func (g *Registry) MissedByOffer(successor *roomview.View) (devices []ordering.D
 	}
 	for _, d := range offer.Kept {
 		isExempt := d == offer.By || d == g.Host.Device || slices.Contains(successor.RemovalIDs, dag.RemovalID{Device: d})
-		if successor.Member[d] && !isExempt && old.Legacy.HasRemoved(d) {
+		inLegacy, _ := old.Legacy.Member(d)
+		if successor.Member[d] && !isExempt && inLegacy.Removed {
 			devices = append(devices, d)
 		}
 	}

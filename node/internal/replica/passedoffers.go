@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -113,7 +114,8 @@ func (r *Room) withoutOwnRunIn(successor ordering.RoomID, runs []ordering.Run) (
 		return nil, false
 	}
 	last := runs[len(runs)-1]
-	if _, err := ordering.VerifyRun(last); err != nil || last.Origin().Device != r.Host.Device || last.First().Room != successor {
+	_, err := ordering.VerifyRun(last)
+	if err != nil || last.Origin().Device != r.Host.Device || entrytext.RoomOf(last.First()) != successor {
 		return runs, false
 	}
 	return runs[:len(runs)-1], true

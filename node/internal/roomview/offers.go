@@ -180,7 +180,7 @@ func (v *View) Summary(o *Offer) chat.Offer {
 		Relayed:   by != o.By,
 		LeftOut:   v.leftOutBy(o),
 		FollowOn:  v.followingDevice(o),
-		Included:  slices.Contains(o.Kept, v.Origin.Device) && !v.wasRemovedBeforeLoss(v.Origin.Device, o),
+		Included:  slices.Contains(o.Kept, v.Origin.Device) && !v.wasRemovedBeforeLoss(v.Origin.Device, o) && !v.staysUnlinked(o),
 		Removed:   v.removedSinceLoss(o),
 		Unlinks:   v.unlinkedBy(o),
 		Disputed:  v.isDisputed(o),
@@ -199,7 +199,8 @@ func (o *Offer) lostSince() time.Time {
 // removedSinceLoss names the other devices that an offer includes, although they were removed between the loss and the offer.
 func (v *View) removedSinceLoss(o *Offer) (names []string) {
 	for _, d := range o.Kept {
-		if removedAtMS := v.RemovedAtMS[d]; d != v.Origin.Device && removedAtMS > o.LostMS && removedAtMS < o.WallMS {
+		removedAtMS := max(v.RemovedAtMS[d], v.UnlinkedAtMS[d])
+		if d != v.Origin.Device && removedAtMS > o.LostMS && removedAtMS < o.WallMS {
 			names = append(names, v.ComputerOf(d))
 		}
 	}
@@ -230,11 +231,16 @@ func (v *View) wasRemovedBeforeLoss(d ordering.DeviceKey, o *Offer) bool {
 	return isRemoved && removedAtMS <= o.LostMS
 }
 
+// staysUnlinked reports whether this device is unlinked, and an offer leaves none of its owner's devices behind that could have done that.
+func (v *View) staysUnlinked(o *Offer) bool {
+	return v.RemovedByConsent() && !slices.Contains(o.Without, v.Remover) && !slices.ContainsFunc(o.Without, v.HasSameOwner)
+}
+
 // leftOutBy names the members that do not come along with an offer. That includes those who were removed since the loss.
 func (v *View) leftOutBy(o *Offer) (names []string) {
 	for _, m := range v.Members {
 		isRemovedSince := v.RemovedAtMS[m.Device] > o.LostMS && o.LostMS < o.WallMS
-		wasMemberAtLoss := !m.Former || isRemovedSince
+		wasMemberAtLoss := !m.Former || isRemovedSince || slices.Contains(o.Without, m.Device)
 		comesAlong := slices.Contains(o.Kept, m.Device) || v.includedSibling(m.Device, o) != nil || v.replacesIncluded(m.Device, o)
 		if wasMemberAtLoss && !comesAlong {
 			names = append(names, v.ComputerOf(m.Device))

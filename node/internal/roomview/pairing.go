@@ -208,6 +208,9 @@ func (v *View) MayTalk() error {
 	case v.Pair.Blocked:
 		return chat.Errorf(chat.CodeForbidden, "You have blocked %s.", with.Called()).
 			WithHint("To unblock them: tertulia members unblock %s", with.ID)
+	case v.Over() && v.hasStolenMember():
+		return chat.Errorf(chat.CodeForbidden, "This conversation has ended, because only the lost computer of %s was left in it.", with.Called()).
+			WithHint("To start a new conversation: tertulia rooms direct %s", with.ID)
 	case v.Over():
 		return chat.Errorf(chat.CodeForbidden, "%s has refused or left this conversation.", with.Called()).
 			WithHint(
