@@ -66,9 +66,9 @@ type fetchFrom struct {
 	entries   uint64 // the size of the old room on this device
 }
 
-// FetchIfCutOff fetches old from each connected member of successor, which may be a later one than old's own, if that
-// follower or this device is cut off from it. It does so once per connection, and again when old has grown.
-// A follower that is cut off is also sent the offer, which makes it fetch in turn.
+// FetchIfCutOff fetches old from each connected follower, if that follower or this device is cut off from old. It does so once per
+// connection, and again when old has grown. A follower that is cut off is also sent the offer, which makes it fetch in turn.
+// successor is the first room after old in which this device takes part, or the newest one.
 func (f *Follower) FetchIfCutOff(ctx context.Context, old, successor *replica.Room) {
 	offer := old.View().OfferOf(successor.ID, successor.View().Creator())
 	for _, follower := range successor.View().Order.Replicas {
