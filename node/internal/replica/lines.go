@@ -291,12 +291,12 @@ func (ls *lines) appointsOwnDevice(e *ordering.Entry) bool {
 
 // repeatsRemoval reports whether e claims to repeat a removal from an earlier room, and its device has never written in this one.
 func (ls *lines) repeatsRemoval(e *ordering.Entry) bool {
-	d, _ := entrytext.DecisionIn(e)
-	if d.Deed != ordering.Expel || !clientid.Repeated.Marks(e.Kind, e.Client.ID) {
+	if e.Client == nil || !clientid.Repeated.Marks(e.Kind, e.Client.ID) {
 		return false
 	}
+	d, _ := entrytext.DecisionIn(e)
 	g := ls.state.core.Graph()
-	return e.Origin.Device == g.Creator().Device && countChains(g)[d.Device] == 0
+	return d.Deed == ordering.Expel && e.Origin.Device == g.Creator().Device && countChains(g)[d.Device] == 0
 }
 
 // quiet reports whether e should not count as unread: it is not a message, predates this node's joining, or
