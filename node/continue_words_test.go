@@ -84,3 +84,21 @@ func TestAuthorOfAnOfferIsToldThatConnectedMembersHaveYetToFollow(t *testing.T) 
 		})
 	})
 }
+
+func TestComputerThatALaterOfferLeavesBehindIsNotToldThatMembersHaveYetToFollow(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		ana.continues()
+		bob.follows()
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		bob.continues("Ana")
+		switchOn(ana)
+		time.Sleep(meetingTime)
+		if w := ana.state(lobby).Waiting; w.Unfollowed {
+			t.Errorf("the room waits for %+v", w)
+		}
+	})
+}

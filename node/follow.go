@@ -208,7 +208,7 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 		}
 	}
 	if len(room.Continues) > 0 && room.Waiting.Reason == chat.WaitNobody {
-		room.Waiting.Unfollowed = n.hasConnectedMember(r.View())
+		room.Waiting.Unfollowed = n.awaitsConnectedMember(r.View())
 	}
 	unanswered := []chat.WaitReason{chat.WaitAdmission, chat.WaitInviters, chat.WaitMember}
 	if len(room.Continues) > 0 && room.State == chat.Joining && slices.Contains(unanswered, room.Waiting.Reason) {
@@ -216,10 +216,13 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 	}
 }
 
-// hasConnectedMember reports whether another member of a room is connected, even if it does not share the room.
-func (n *Node) hasConnectedMember(v *roomview.View) bool {
-	for d := range v.Member {
-		if d != n.host.Device && !v.Bars(d) && !n.host.Connections.Silent(d) {
+// awaitsConnectedMember reports whether a member of a successor is connected, and has not followed yet. A member who has
+// followed has entries in the successor.
+func (n *Node) awaitsConnectedMember(successor *roomview.View) bool {
+	for d := range successor.Member {
+		_, hasFollowed := successor.Chains[d]
+		isConnected := d != n.host.Device && !n.host.Connections.Silent(d)
+		if isConnected && !hasFollowed && !successor.Bars(d) {
 			return true
 		}
 	}
