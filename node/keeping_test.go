@@ -338,3 +338,17 @@ func TestKeepersMailboxDoesNotStartWithTheInternetChoiceOfItsLastRun(t *testing.
 		}
 	})
 }
+
+func TestRemovedMembersRequestLosesItsTickAtTheKeeper(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, _ := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "hello")
+		ana.expel(bob)
+		switchOn(bob)
+		time.Sleep(time.Minute)
+		if room := bob.directWith("Cid"); len(room.Mailboxes) > 0 || room.Last.Mailed {
+			t.Errorf("the mailboxes are %+v, and the message is mailed: %t", room.Mailboxes, room.Last.Mailed)
+		}
+	})
+}
