@@ -50,7 +50,7 @@ const (
 const (
 	RemedyBoth      = "“Find people over the internet” is off here. To connect across networks, turn it on in the settings. The other side needs it too."
 	RemedyHere      = "Turn on “Find people over the internet” in the settings."
-	RemedyInviter   = "Ask that computer’s owner to turn on “Find people over the internet” in the settings. That needs no new invite. If the setting is already on, ask for a new invite."
+	RemedyInviter   = "Ask that computer’s owner to turn on “Find people over the internet” in the settings. Ask for a new invite only if that setting is already on."
 	RemedyMoveHere  = "Try another network."
 	RemedyAbove     = "Choose “Turn on” above."
 	RemedyAlsoThere = "The person who invited you also had “Find people over the internet” off, and must turn it on too."

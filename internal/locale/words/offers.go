@@ -33,7 +33,8 @@ func Offer(o *chat.Offer) string {
 	return o.By + " offers to continue the room in a new one, " + who
 }
 
-// WhoContinues ends a sentence about an offer with who takes part, and adds the time of the loss.
+// WhoContinues returns the end of a sentence about an offer, such as "without Ana." or "with all members.". Further sentences
+// give the time of the loss and the removed members who return, if the offer has them.
 func WhoContinues(o *chat.Offer) string {
 	who := "with all members."
 	if len(o.LeftOut) > 0 {

@@ -57,7 +57,7 @@ func (f *Follower) introductionFor(ctx context.Context, old, successor *replica.
 	return runs
 }
 
-// firstRunOf returns a first run that d has written in r, or none.
+// firstRunOf returns the first run of one of d's chains in r, as proof that d has followed. The result is empty if d has written nothing.
 func firstRunOf(ctx context.Context, r *replica.Room, d ordering.DeviceKey) []ordering.Run {
 	origins, _ := r.Origins(ctx) // none while the room is stopping
 	for _, origin := range origins {

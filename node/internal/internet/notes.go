@@ -81,7 +81,8 @@ func removalNotes(ctx context.Context, r *replica.Room) (notes []removalNote) {
 	return notes
 }
 
-// removalChannels returns the channels of the notes whose devices are not connected. The room tells the others itself.
+// removalChannels returns the channels in which to leave the given notes. It omits a removed device that is connected, because
+// that device gets the proof of its removal over the connection.
 func removalChannels(r *replica.Room, notes []removalNote) (channels []p2p.Channel) {
 	for _, n := range notes {
 		if r.Host.Connections.Silent(n.device) {
@@ -105,7 +106,8 @@ func withOneNoteEach(channels []p2p.Channel) []p2p.Channel {
 	})
 }
 
-// readNote lets the room of a note examine it. If the note is a credible introduction, it remembers the note's author.
+// readNote passes a note to the room that the note is about. A note either proves this device's removal, or introduces its
+// author. If an introduction is credible, the planner remembers the author, in order to search for that device.
 func (p *Planner) readNote(ctx context.Context, note []byte) {
 	runs := decodeNote(note)
 	if len(runs) == 0 {

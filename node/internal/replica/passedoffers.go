@@ -108,7 +108,8 @@ func (r *Room) TakePassedOffer(ctx context.Context, follower ordering.DeviceKey,
 	return nil
 }
 
-// withoutOwnRunIn removes the last of the unverified runs if this device has signed it in successor, and reports whether it did.
+// withoutOwnRunIn separates the runs of an OfferCall. If the last one is a valid run that this device wrote in successor, the
+// result omits that run, and isFound is true. The other runs are the follower's introduction, and are not verified yet.
 func (r *Room) withoutOwnRunIn(successor ordering.RoomID, runs []ordering.Run) (_ []ordering.Run, isFound bool) {
 	if len(runs) == 0 {
 		return nil, false
