@@ -16,6 +16,7 @@ type Waiting struct {
 	// WaitConsent, it means that the two people no longer share a room, so the other person does not take the request.
 	// With WaitBlocked, it means that the blocked person has also left or refused the conversation.
 	// With WaitOver, it means that the other person's only computer in the conversation is one that a group has left behind.
+	// With WaitRemoved, it means that the user's lost computer has removed this one.
 	Removed bool
 	// Former, with WaitReturn, lists former members whose votes are missing. Members may have taken over these votes. If
 	// they have not, their return makes nothing final.

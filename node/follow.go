@@ -154,6 +154,9 @@ func (n *Node) leavePredecessors(ctx context.Context, r *replica.Room) (errs err
 	takesBack := n.isAloneIn(r.View())
 	isDecidedElsewhere := n.devices.LeftElsewhere(r.ID)
 	for _, old := range n.rooms.Predecessors(r) {
+		if old.View().IsLeft() {
+			break
+		}
 		if isDecidedElsewhere {
 			takesBack = !n.devices.HasLeft(old.ID)
 		}
@@ -201,9 +204,10 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 		return
 	}
 	room.Offers = n.withJoinedIncluded(r.View(), room.Offers)
-	for _, old := range n.rooms.Predecessors(r) {
+	predecessors := n.rooms.Predecessors(r)
+	for _, old := range predecessors {
 		room.Continues = append(room.Continues, old.ID.String())
-		if host.IsOwner(ctx) {
+		if host.IsOwner(ctx) && !old.View().IsLeft() {
 			room.Offers = slices.Concat(n.withJoinedIncluded(old.View(), old.View().Room.Offers), room.Offers)
 		}
 	}
@@ -211,7 +215,8 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 		room.Waiting.Unfollowed = n.awaitsConnectedMember(r.View())
 	}
 	unanswered := []chat.WaitReason{chat.WaitAdmission, chat.WaitInviters, chat.WaitMember}
-	if len(room.Continues) > 0 && room.State == chat.Joining && slices.Contains(unanswered, room.Waiting.Reason) {
+	isFollowing := len(predecessors) > 0 && !predecessors[0].View().IsLeft()
+	if isFollowing && room.State == chat.Joining && slices.Contains(unanswered, room.Waiting.Reason) {
 		room.Waiting = chat.Waiting{Reason: chat.WaitFollower}
 	}
 }

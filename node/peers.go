@@ -43,6 +43,9 @@ func (n *Node) membersChanged() {
 	}
 	n.peerConfigApplied = n.peerConfigVersion.Load()
 	n.host.Unlinked.Set(n.rooms.UnlinkedDevices())
+	if n.host.Unlinked.SetVictim(n.rooms.IsVictim()) {
+		n.host.Go(n.devices.RefreshClosedRooms)
+	}
 	addrs := map[ordering.DeviceKey][]string{} // mailbox addresses last passed to Remember
 	// sharers has the connected peers, and other devices whose addresses are relayed even while they are
 	// offline.

@@ -68,6 +68,9 @@ func undeliveredNotice(r *chat.Room) string {
 	if r.Waiting.Reason == chat.WaitConsent && r.Waiting.Removed {
 		advice = "You no longer share a room, so it may not arrive until you share one again."
 	}
+	if words.IsLeftOut(r) {
+		advice = words.LeftOut
+	}
 	if r.Waiting.Reason == chat.WaitUnaccepted {
 		advice = words.Waiting(r.ID, r.Waiting)
 	}

@@ -38,6 +38,9 @@ const (
 	OfferFollowTo   = "Follow {{.Name}}"
 
 	LeftBehindMessage = "Message from a computer that was removed or left behind"
+	WaitLeftOut       = "The members who have moved to the new conversation get no messages from this computer. Ask one of them for an invite."
+	RemovedByThief    = "Your lost computer has removed this one here. To come back, ask a member to continue the conversation without the lost computer."
+	EndedByThief      = "Your lost computer has removed this one from this conversation. You can still read it, and start a new one."
 	OverAfterTheft    = "This conversation has ended, because only the lost computer of {{.Names}} was left in it. A new one reaches their other computer."
 	LeftBehindShort   = "Careful: may reach a lost computer"
 	LeftBehindDirect  = "Careful: one of your groups has gone on without the computer of {{.Names}}. If that computer is lost, whoever has it can read and write here. In a direct conversation, only blocking keeps your undelivered messages from it."

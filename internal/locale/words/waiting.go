@@ -4,6 +4,7 @@ package words
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -121,6 +122,10 @@ func removed(w chat.Waiting) string {
 	if w.Unlinked {
 		return "You removed this device using another of your devices, so it gets no new messages. " +
 			"To use this computer again, start with an empty data directory, and then link it or use a new invite."
+	}
+	if w.Removed {
+		return "Your lost computer has removed this one, so it gets no new messages here. " +
+			"A member of a group can continue it without the lost computer. Start any other conversation anew."
 	}
 	if len(w.Members) == 0 {
 		return "You were removed from this room. To come back, ask an administrator for a new invite. " +
@@ -242,6 +247,9 @@ func RoomWaiting(r *chat.Room) string {
 	if hasEnded && isUnconfirmed(r.Last) {
 		return "Your last message may not have arrived. " + Waiting(r.ID, r.Waiting)
 	}
+	if r.Waiting.Reason == chat.WaitNobody && IsLeftOut(r) {
+		return LeftOut
+	}
 	if r.Waiting.Reason != chat.WaitConsent {
 		return Waiting(r.ID, r.Waiting)
 	}
@@ -279,6 +287,15 @@ func RoomWaiting(r *chat.Room) string {
 		return text + "What you write goes to the mailbox " + List(names) + " once it can be reached."
 	}
 	return text + "What you write goes to the mailbox " + List(names) + "."
+}
+
+// LeftOut explains why the messages of a computer that [IsLeftOut] may never be delivered.
+const LeftOut = "Members who have followed the offer get no messages from this computer. Ask one of them for an invite to the new room."
+
+// IsLeftOut reports whether r has offers to continue it, and this computer can follow none of them.
+func IsLeftOut(r *chat.Room) bool {
+	mayFollow := func(o chat.Offer) bool { return o.Included || o.FollowOn != "" }
+	return len(r.Offers) > 0 && len(r.Continues) == 0 && !slices.ContainsFunc(r.Offers, mayFollow)
 }
 
 // IsHeldByBlock reports whether the user has blocked the other person of r, who lacks a message, a file or a change of the user.

@@ -6,6 +6,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/locale/words"
 	"tertulia/internal/text/markup"
 )
 
@@ -103,6 +104,8 @@ func DeliveryText(lang locale.Language, r *chat.Room) string {
 		text = phrase.WaitConsent
 	case r.Kind == chat.Direct:
 		text = phrase.WaitOther
+	case words.IsLeftOut(r):
+		text = phrase.WaitLeftOut
 	case r.Waiting.Unfollowed:
 		text = phrase.WaitUnfollowed
 	case waitsForOthers(r) && !hasClock: // a removal or a reaction has no clock beside it

@@ -122,6 +122,10 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 		text = phrase.WaitNoInvite
 	case r.Waiting.Unlinked:
 		text = phrase.DeviceGone
+	case text == phrase.WaitRemoved && r.Waiting.Removed && r.Private():
+		text = phrase.EndedByThief
+	case text == phrase.WaitRemoved && r.Waiting.Removed:
+		text = phrase.RemovedByThief
 	case text == phrase.WaitRemoved && len(r.Waiting.Members) > 0:
 		text = phrase.WaitRemovedBy
 	case r.Waiting.Reason == chat.WaitOver && r.Waiting.Removed:

@@ -102,6 +102,9 @@ type linkCode struct {
 // Removed reports whether the person has removed this device, and it has joined nothing since.
 // The book is cleared only when a linked device confirms the removal. Until then, one room that shows it is enough.
 func (ds *Devices) Removed() bool {
+	if ds.host.Unlinked.IsVictim() {
+		return false
+	}
 	if len(ds.Book()) > 0 {
 		return slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
 			return r.View().RemovedByConsent() && ds.Has(r.View().Remover)
@@ -148,7 +151,7 @@ func (ds *Devices) Edit(ctx context.Context, change func(b devicebook.Book, now 
 	ds.wakeup.Wake()
 	if !slices.Equal(b.Linked(), old.Linked()) {
 		ds.node.MembersChanged()
-		ds.host.Go(ds.refreshClosedRooms)
+		ds.host.Go(ds.RefreshClosedRooms)
 	}
 	ds.host.Notify(chat.Changes{Node: true})
 	return nil

@@ -89,8 +89,8 @@ func (ds *Devices) tellUnlinked(d ordering.DeviceKey) {
 	})
 }
 
-// refreshClosedRooms republishes the rooms that have removed this device, because the reason that they give depends on the book.
-func (ds *Devices) refreshClosedRooms(ctx context.Context) {
+// RefreshClosedRooms republishes the rooms that have removed this device. The reason that they give depends on the book and on other rooms.
+func (ds *Devices) RefreshClosedRooms(ctx context.Context) {
 	for _, r := range ds.rooms.All() {
 		if !r.View().Removed {
 			continue

@@ -13,6 +13,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
 )
 
@@ -23,16 +24,28 @@ func (ds *Devices) expelRemoved(ctx context.Context) (errs error) {
 	b := ds.Book()
 	for _, gone := range b.Removed() {
 		consent, given := b.Consent(gone.Key, ds.host.Device)
-		for _, r := range ds.rooms.All() {
-			v := r.View()
-			if !given || !v.Inside() || !v.Member[gone.Key] {
-				continue
-			}
+		lacksIt := func(r *replica.Room) bool { return !r.View().Inside() || !r.View().Member[gone.Key] }
+		rooms := slices.DeleteFunc(slices.Clone(ds.rooms.All()), lacksIt)
+		isOverruled := func(r *replica.Room) bool { return ds.overrulesUnlinking(ctx, r, gone) }
+		if !given || slices.ContainsFunc(rooms, isOverruled) {
+			continue
+		}
+		for _, r := range rooms {
 			removal := r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Expel, Device: gone.Key, Consent: consent})
 			errs = errors.Join(errs, r.WriteAndWait(ctx, removal), r.Refresh(ctx))
 		}
 	}
 	return errs
+}
+
+// overrulesUnlinking reports whether the group r, which has the unlinked device, had left this device behind, and has let it in
+// only after the unlinking. A finder may have done the unlinking. A successor removes such a device before it has written anything.
+func (ds *Devices) overrulesUnlinking(ctx context.Context, r *replica.Room, unlinked devicebook.Device) bool {
+	if !slices.Contains(r.View().RemovalIDs, dag.RemovalID{Device: ds.host.Device}) {
+		return false
+	}
+	firstMS, err := r.FirstWrittenMS(ctx, ds.host.Device)
+	return err != nil || firstMS == 0 || firstMS > unlinked.Since.UnixMilli()
 }
 
 // endRequestsOf keeps an unlinked device out of the groups in which it may still await approval. Other linked devices that wait

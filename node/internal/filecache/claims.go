@@ -24,17 +24,19 @@ func (c *Cache) hasPeers(cl claim) bool {
 	return len(cl.room.View().FileSources(cl.author))+len(c.followersOf(cl.room)) > 0
 }
 
-// followersOf returns the connected members of a room's successors that were members of the room. They can be asked for its
-// files, even if a device that was left behind has removed them or this device from it.
+// followersOf returns the connected members of a room's newest successor whose owners were in the room. They can be asked for its
+// files, even if a device that was left behind has removed them or this device from it, or if they have only copied the room.
 func (c *Cache) followersOf(r *replica.Room) (followers []ordering.DeviceKey) {
 	v := r.View()
 	for _, id := range v.Followed {
-		successor, offer := c.rooms.Room(id), v.OfferOf(id, ordering.DeviceKey{})
-		if successor == nil || offer == nil {
+		successor := c.rooms.Room(id)
+		if successor == nil {
 			continue
 		}
-		for _, d := range successor.View().Connected {
-			if slices.Contains(offer.Kept, d) {
+		newest := c.rooms.Newest(successor).View()
+		for _, d := range newest.Connected {
+			owner, hasOwner := newest.Authors.Owner(d)
+			if v.Member[d] || v.Former(d) || hasOwner && v.Authors.Joined(owner.Person) {
 				followers = append(followers, d)
 			}
 		}

@@ -58,7 +58,7 @@ func (f *Follower) unlinkLost(ctx context.Context, old, successor *replica.Room)
 			lost = append(lost, linked)
 			continue
 		}
-		firstMS, err := firstWritten(ctx, successor, linked.Key)
+		firstMS, err := successor.FirstWrittenMS(ctx, linked.Key)
 		if err != nil {
 			return err
 		}
@@ -135,25 +135,6 @@ func isRemovalDue(ctx context.Context, old, successor *replica.Room, offer *room
 	if err != nil || unlinking.WallMS < offer.WallMS {
 		return err == nil, err
 	}
-	followedMS, err := firstWritten(ctx, successor, m.Device)
+	followedMS, err := successor.FirstWrittenMS(ctx, m.Device)
 	return followedMS > unlinking.WallMS, err
-}
-
-// firstWritten returns the date of the first entry of d in r in Unix milliseconds, or 0 if this device has none.
-func firstWritten(ctx context.Context, r *replica.Room, d ordering.DeviceKey) (wallMS int64, err error) {
-	origins, err := replica.Inspect(ctx, r, func(c *core.Core) []ordering.Origin { return c.Graph().Have().Origins() })
-	if err != nil {
-		return 0, err
-	}
-	for _, origin := range origins {
-		if origin.Device != d {
-			continue
-		}
-		first, _, err := r.Host.Store.Entry(ctx, r.ID, ordering.EntryID{Origin: origin, Seq: 1})
-		if err != nil {
-			return 0, err
-		}
-		wallMS = min(cmp.Or(wallMS, first.WallMS), first.WallMS)
-	}
-	return wallMS, nil
 }

@@ -19,8 +19,15 @@ const (
 // Unlinked is the set of devices that no longer count as their owners', according to any of the node's rooms. The zero value is
 // empty. It is safe for concurrent use.
 type Unlinked struct {
-	devices atomic.Pointer[map[ordering.DeviceKey]Unlinking]
+	devices  atomic.Pointer[map[ordering.DeviceKey]Unlinking]
+	isVictim atomic.Bool
 }
+
+// SetVictim records whether a thief has unlinked this device, and reports whether that is a change.
+func (u *Unlinked) SetVictim(isVictim bool) bool { return u.isVictim.Swap(isVictim) != isVictim }
+
+// IsVictim reports whether a thief has unlinked this device, and a group has gone on with this device. u may be nil.
+func (u *Unlinked) IsVictim() bool { return u != nil && u.isVictim.Load() }
 
 // Set replaces the set. The caller must not modify devices afterwards.
 func (u *Unlinked) Set(devices map[ordering.DeviceKey]Unlinking) { u.devices.Store(&devices) }

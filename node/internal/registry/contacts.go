@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -208,7 +209,9 @@ func (g *Registry) NameOnDevice(d ordering.DeviceKey, p ordering.PersonKey) stri
 // IsUnlinkedFromMember reports whether another room shows that d's owner has removed d, and that person is a member of the room
 // of v on another device. d still has the person's key, and would pass for that member.
 func (g *Registry) IsUnlinkedFromMember(v *roomview.View, d ordering.DeviceKey) bool {
-	if !v.Unlinked.Has(d) || v.Former(d) { // an administrator decides on the return of a former member
+	_, isUnlinkedHere := v.UnlinkedAtMS[d] // possibly by a thief
+	isFoundAgain := v.Former(d) && v.Unlinked.Of(d) == host.Stolen
+	if !v.Unlinked.Has(d) || isUnlinkedHere || isFoundAgain { // an administrator decides on the return of those
 		return false
 	}
 	return slices.ContainsFunc(g.All(), func(r *replica.Room) bool {

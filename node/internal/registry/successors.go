@@ -13,10 +13,12 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// Predecessors returns the rooms that r continues on this node, newest first. Rooms that the user has left are omitted.
+// Predecessors returns the rooms that r continues on this node, newest first. A user who has left r and returned has them
+// as rooms that were left, until they are deleted.
 func (g *Registry) Predecessors(r *replica.Room) (rooms []*replica.Room) {
-	for p := g.Predecessor(r.ID); p != nil && !p.View().IsLeft(); p = g.Predecessor(p.ID) {
-		if p == r || slices.Contains(rooms, p) || len(rooms) == earlier.MaxRooms {
+	for p := g.Predecessor(r.ID); p != nil; p = g.Predecessor(p.ID) {
+		isLeftTogether := p.View().IsLeft() && r.View().IsLeft()
+		if isLeftTogether || p == r || slices.Contains(rooms, p) || len(rooms) == earlier.MaxRooms {
 			break
 		}
 		rooms = append(rooms, p)
@@ -163,6 +165,24 @@ func (g *Registry) LeftEarlier(successor *roomview.View) (devices []ordering.Dev
 	return devices
 }
 
+// RemoverOf names the member that has removed d from the room of v, or returns "" if d is not removed. If the room has only
+// repeated a removal from the room that it continues, the result names the author of that removal.
+func (g *Registry) RemoverOf(v *roomview.View, d ordering.DeviceKey) string {
+	for range earlier.MaxRooms {
+		old := g.Predecessor(v.Meta.ID)
+		isRepeated := old != nil && v.Removers[d] == v.Creator() && v.Chains[d] == 0 && old.View().Legacy.HasRemoved(d)
+		if !isRepeated {
+			break
+		}
+		v = old.View()
+	}
+	remover, isRemoved := v.Removers[d]
+	if !isRemoved {
+		return ""
+	}
+	return v.TitleOf(remover)
+}
+
 // findPredecessor returns the room with the id or id prefix ref that a readable room continues, or nil.
 func (g *Registry) findPredecessor(ctx context.Context, ref string) *replica.Room {
 	if len(ref) < shortestPrefix {
@@ -190,7 +210,8 @@ func (g *Registry) LeftBehindIn(v *roomview.View, sinceMS int64) (devices []orde
 			}
 			for _, d := range offer.Without {
 				owner, _ := old.OwnerOf(d)
-				isOfPartner := v.Pair.Kind == chat.Direct && owner.Person == v.Pair.Other && !v.Former(d)
+				mayJoin := !v.Former(d) && !g.Host.Unlinked.Has(d)
+				isOfPartner := v.Pair.Kind == chat.Direct && owner.Person == v.Pair.Other && mayJoin
 				isBack := successor.View().Inside() && successor.View().Member[d]
 				isInRoom := v.Member[d] || isOfPartner
 				if isInRoom && !isBack && !slices.Contains(devices, d) {

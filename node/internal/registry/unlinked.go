@@ -1,7 +1,10 @@
 package registry
 
 import (
+	"slices"
+
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
@@ -30,6 +33,13 @@ func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]host.Unlinking {
 		}
 	}
 	return unlinked
+}
+
+// IsVictim returns the value of [host.Unlinked.IsVictim].
+func (g *Registry) IsVictim() bool {
+	return slices.ContainsFunc(g.All(), func(r *replica.Room) bool {
+		return slices.Contains(g.unlinkedByThief(r.View()), g.Host.Device)
+	})
 }
 
 // unlinkedByThief returns the members of the newest successor of a room whose unlinking in that room an offer disowns.

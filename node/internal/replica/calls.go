@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"maps"
@@ -185,6 +186,25 @@ func (r *Room) GenesisRun(ctx context.Context) (ordering.Run, error) {
 // Origins returns the origin of each chain in the room's graph.
 func (r *Room) Origins(ctx context.Context) ([]ordering.Origin, error) {
 	return ask(ctx, r.calls, func() []ordering.Origin { return slices.Collect(maps.Keys(r.core.Graph().Have())) })
+}
+
+// FirstWrittenMS returns the date of the first entry of d in Unix milliseconds, or 0 if the room has none.
+func (r *Room) FirstWrittenMS(ctx context.Context, d ordering.DeviceKey) (wallMS int64, err error) {
+	origins, err := r.Origins(ctx)
+	if err != nil {
+		return 0, err
+	}
+	for _, origin := range origins {
+		if origin.Device != d {
+			continue
+		}
+		first, _, err := r.Host.Store.Entry(ctx, r.ID, ordering.EntryID{Origin: origin, Seq: 1})
+		if err != nil {
+			return 0, err
+		}
+		wallMS = min(cmp.Or(wallMS, first.WallMS), first.WallMS)
+	}
+	return wallMS, nil
 }
 
 // Keyring returns the room's keys.

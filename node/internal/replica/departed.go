@@ -121,6 +121,18 @@ func (ks *keys) withholds(id ordering.KeyID, d ordering.DeviceKey) bool {
 	return hasLeft && first >= 0 && ks.Grants[first].At.TS > leftAt
 }
 
+// removers returns the value of [roomview.View.Removers].
+func removers(g *dag.Graph, members []dag.Member) map[ordering.DeviceKey]ordering.DeviceKey {
+	authors := make(map[ordering.DeviceKey]ordering.DeviceKey)
+	for _, m := range members {
+		if m.Removed {
+			removal, _ := g.Removal(m.Device)
+			authors[m.Device] = removal.Origin.Device
+		}
+	}
+	return authors
+}
+
 // removalDates returns the value of [roomview.View.RemovedAtMS].
 func removalDates(g *dag.Graph, members []dag.Member) map[ordering.DeviceKey]int64 {
 	dates := make(map[ordering.DeviceKey]int64)

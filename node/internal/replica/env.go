@@ -65,6 +65,8 @@ type siblings interface {
 	DemotedLater(*roomview.View) []ordering.DeviceKey
 	// LeftEarlier returns the members of a successor that have left the room that it continues, and have never followed.
 	LeftEarlier(successor *roomview.View) []ordering.DeviceKey
+	// RemoverOf names the member that has removed a device from a room, or from the earlier room whose removal it repeats.
+	RemoverOf(*roomview.View, ordering.DeviceKey) string
 	// RoomCount returns the number of the node's rooms.
 	RoomCount() int
 	// NameOf returns a device's node id.

@@ -239,7 +239,7 @@ func (q *requests) show(v *roomview.View) {
 			PeerID:    p2p.PeerIDOf(x.Device),
 			InvitedBy: v.Titles[v.FirstOf(by[x.Invite])],
 			Namesake:  q.namesakeOf(v, x),
-			RemovedBy: q.removerOf(v, x.Device),
+			RemovedBy: q.Siblings.RemoverOf(v, x.Device),
 		}
 		if x.isRefused() {
 			c.RefusedBy = v.TitleOf(x.refusedBy)
@@ -279,14 +279,6 @@ func (q *requests) emitRequest(c chat.Newcomer) {
 		Title:     c.Name,
 		RemovedBy: c.RemovedBy,
 	})
-}
-
-// removerOf names the administrator that removed a device, "" if it was not removed.
-func (q *requests) removerOf(v *roomview.View, d ordering.DeviceKey) string {
-	if at, removed := q.state.core.Graph().Removal(d); removed {
-		return v.TitleOf(at.Origin.Device)
-	}
-	return ""
 }
 
 // Accept approves the join request of who: a name, node id or peer id.

@@ -157,6 +157,8 @@ func (o *outbox) closed() error {
 	switch g := o.state.core.Graph(); {
 	case o.View().Room.Waiting.Unlinked:
 		return ErrUnlinked
+	case o.View().Room.Waiting.Reason == chat.WaitRemoved && o.View().Room.Waiting.Removed:
+		return chat.Errorf(chat.CodeForbidden, "Your lost computer has removed this one from %s.", name)
 	case o.state.isRemoved() && o.state.meta.State != string(chat.Joining):
 		remover := o.View().TitleOf(o.state.removedBy()) // a removed device does not learn who the administrators are now
 		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", remover, name).

@@ -318,6 +318,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Departures = vs.departures(v)
 	v.UnlinkedAtMS = unlinkingDates(g, v.Members)
 	v.RemovedAtMS = removalDates(g, v.Members)
+	v.Removers = removers(g, v.Members)
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()
 	v.Strays = g.Strays()
@@ -376,6 +377,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Departures = old.Departures
 	v.UnlinkedAtMS = old.UnlinkedAtMS
 	v.RemovedAtMS = old.RemovedAtMS
+	v.Removers = old.Removers
 	v.Founder = old.Founder
 	v.Room.Phones = old.Room.Phones
 	v.Strays = old.Strays

@@ -139,6 +139,8 @@ type View struct {
 	// UnlinkedAtMS has the former members that their owners have removed, with the date of that removal.
 	UnlinkedAtMS map[ordering.DeviceKey]int64
 	RemovedAtMS  map[ordering.DeviceKey]int64 // the same for the devices that an administrator has removed
+	// Removers has the author of the removal of each removed device.
+	Removers map[ordering.DeviceKey]ordering.DeviceKey
 	// LeftBehind has the devices that those successors leave behind, their guests, and ExcludedLater. What a device has dated
 	// after its value, in Unix milliseconds, is disowned.
 	LeftBehind map[ordering.DeviceKey]int64
@@ -396,6 +398,8 @@ func (v *View) WaitingWith(reason chat.WaitReason) chat.Waiting {
 		return v.Approval
 	case reason == wire.RefusedUnlinked:
 		return chat.Waiting{Reason: chat.WaitRemoved, Unlinked: true}
+	case reason == chat.WaitRemoved && v.Removed && v.unlinked() && v.Unlinked.IsVictim():
+		w.Removed = true
 	case reason == chat.WaitRemoved && v.Removed && v.unlinked():
 		w.Members, w.Unlinked = []string{v.TitleOf(v.Remover)}, true
 	case reason == chat.WaitRemoved && v.Removed:
