@@ -162,6 +162,9 @@ const (
 	// WarnLeftOutGuests means that Members came into the room that a successor continues through a lost computer after its loss, so the
 	// offer has left them out. It is reported to the successor's administrators for a week after the offer.
 	WarnLeftOutGuests WarningKind = "left-out-guests"
+	// WarnLostMailbox means that a lost computer has removed the mailboxes in Members from the room that a successor continues, and that
+	// they have never been connected in the successor. Only administrators see it.
+	WarnLostMailbox WarningKind = "lost-mailbox"
 	// WarnRemovedCreator means that the removed computer of Members had created the room, and has made changes that its removal
 	// did not know. They stay in effect, unless the room is continued. It is reported for 30 days.
 	WarnRemovedCreator WarningKind = "removed-creator"
@@ -231,5 +234,6 @@ var WarningKinds = []WarningKind{
 	WarnMissedSettings,
 	WarnMissedMembers,
 	WarnLeftOutGuests,
+	WarnLostMailbox,
 	WarnRemovedCreator,
 }

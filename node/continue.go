@@ -277,7 +277,7 @@ func (n *Node) prepareSuccessor(ctx context.Context, old, successor *replica.Roo
 			return err
 		}
 	}
-	if err := n.phones.RepeatDecisions(ctx, v, successor); err != nil || legacy.Timer == 0 {
+	if err := n.phones.RepeatDecisions(ctx, v, legacy, successor); err != nil || legacy.Timer == 0 {
 		return err
 	}
 	return n.SetTimer(ctx, id, legacy.Timer)

@@ -167,3 +167,81 @@ func TestNewcomerWhoWasRemovedFromTheEarlierRoomIsShownWithThatRemover(t *testin
 		}
 	})
 }
+
+func TestFindersDecisionsAboutPhonesStayInTheEarlierRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := hosts(t, "Ana", "Bob")
+		finder, bob := all[0], all[1]
+		address := bob.openPhones()
+		kim, lee, troll := passOf(address, 1, "Kim"), passOf(address, 2, "Lee"), passOf(address, 3, "Troll")
+		before := bob.visit(kim)
+		bob.visit(lee)
+		bob.visit(troll)
+		finder.untilPhones(3)
+		noError(t, finder.RemoveMember(t.Context(), lobby, "Troll"))
+		lost := time.Now()
+		time.Sleep(time.Second)
+		noError(t, finder.RemoveMember(t.Context(), lobby, "Kim"))
+		noError(t, finder.SignOut(t.Context(), lobby, "Lee", ""))
+		time.Sleep(meetingTime)
+		switchOff(finder, bob)
+		switchOn(bob)
+
+		successor := bob.continuesSince(lost, "Ana")
+		time.Sleep(meetingTime)
+		if after := bob.visit(kim); after.RoomID != successor.ID || after.Person.ID != before.Person.ID {
+			t.Errorf("the visit is %+v", after.Visit)
+		}
+		bob.visit(lee).say("still here")
+		bob.refuses(troll, chat.CodeForbidden)
+	})
+}
+
+func TestMailboxThatAFinderHasRemovedIsReportedAndCanBeAddedAgain(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		_, link := postOffice(t, "box")
+		ana.uses(link, true, bob, cid)
+		time.Sleep(meetingTime)
+		switchOff(cid)
+		lost := time.Now()
+		time.Sleep(time.Second)
+		noError(t, ana.RemoveMailbox(t.Context(), lobby, "box"))
+		time.Sleep(meetingTime)
+		switchOff(ana)
+		bob.continuesSince(lost, "Ana")
+		bob.tell("news")
+		time.Sleep(meetingTime)
+		if name, _ := bob.warned(chat.WarnLostMailbox); name != "box" {
+			t.Errorf("the warning names %q", name)
+		}
+		must(bob.AddMailbox(t.Context(), chat.MailboxOptions{Room: lobby, Link: link, Settle: true}))(t)
+		bob.untilRead("news", func(m chat.Message) bool { return m.Mailed })
+		if _, isWarned := bob.warned(chat.WarnLostMailbox); isWarned {
+			t.Error("the warning stays")
+		}
+	})
+}
+
+func TestWarningOfALostComputerEndsWhenALaterSuccessorInvitesIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		found, bob := all[0], all[1]
+		direct, _ := found.writeTo("Bob", "hello")
+		bob.untilDirect(direct, chat.WaitRequest, "hello")
+		bob.succeeds(bob.AnswerRequest(t.Context(), direct, true))
+		bob.continues("Ana")
+		bob.untilWarned(chat.WarnLeftBehind)
+		newest := bob.continues()
+		must(found.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t)
+		found.untilState(newest.ID, chat.Joined)
+		time.Sleep(meetingTime)
+		if name, isWarned := bob.warned(chat.WarnLeftBehind); isWarned {
+			t.Errorf("Bob is warned of %s", name)
+		}
+	})
+}

@@ -24,6 +24,7 @@ var warningsWithoutDelay = []chat.WarningKind{
 	chat.WarnMissedSettings,
 	chat.WarnMissedMembers,
 	chat.WarnLeftOutGuests,
+	chat.WarnLostMailbox,
 	chat.WarnRemovedCreator,
 	chat.WarnInviteEnded,
 	chat.WarnReordered,

@@ -23,7 +23,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
 		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal, chat.WarnUninvited, chat.WarnRemovedAgain, chat.WarnInviteEnded,
 		chat.WarnLeftBehind, chat.WarnVoidAdmission, chat.WarnMissedSettings, chat.WarnMissedMembers, chat.WarnRemovedCreator,
-		chat.WarnLeftOutGuests:
+		chat.WarnLeftOutGuests, chat.WarnLostMailbox:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -160,6 +160,10 @@ func trustWarning(w chat.Warning) (message, hint string) {
 	case chat.WarnLeftOutGuests:
 		message = fmt.Sprintf("The offer to continue the room also leaves out %s, who joined through the lost computer after its loss.", people)
 		return message, "If you are sure that a computer belongs to one of you, send its owner an invite (tertulia invite)."
+	case chat.WarnLostMailbox:
+		message = fmt.Sprintf("The lost computer has removed the mailbox %s from the earlier room, so it may not store this one.", people)
+		return message, "Add it again with its link (tertulia mailbox add). " +
+			"Members who have yet to follow get the offer only from a member who has."
 	case chat.WarnMissedMembers:
 		message = fmt.Sprintf("The offer to continue the room did not know %s, who had joined the earlier room.", people)
 		return message, "If they belong here, send them an invite (tertulia invite)."

@@ -30,10 +30,17 @@ func (l Language) AwaitedNames(w *chat.Waiting) (names string, some int) {
 
 // Names formats a list such as "A, B and C". Long lists end in "and N more".
 func (l Language) Names(names []string) string {
-	named := names
 	if len(names) > maxNamed+1 { // "1 more" is no shorter than a name
-		named = names[:maxNamed]
+		return l.firstNames(names, maxNamed)
 	}
+	return l.AllNames(names)
+}
+
+// AllNames is like Names, but omits nobody. Use it where the user decides about the people in the list.
+func (l Language) AllNames(names []string) string { return l.firstNames(names, len(names)) }
+
+func (l Language) firstNames(names []string, count int) string {
+	named := names[:count]
 	shown := make([]string, 0, len(named))
 	for _, name := range named {
 		shown = append(shown, markup.VisibleLine(name))

@@ -47,6 +47,7 @@ const (
 	MissedSettings    = "Some of the earlier changes of the name, settings or admins came too late for the offer to continue this conversation. They do not apply here, unless an admin repeats them."
 	RemovedCreator    = "Careful: a removed computer of {{.Names}} has changed members or settings. The changes stand, because it had created this conversation. If somebody else has that computer, undo them: choose “Continue without a lost computer” under Conversation info → Advanced, and tick “Nobody”."
 	MissedMembers     = "The offer to continue this conversation did not know {{.Names}}, who had joined the earlier one. If they belong here, send them an invite."
+	LostMailbox       = "The lost computer has removed the mailbox {{.Names}} from the earlier conversation, so it may not store this one. Add it again with its link. Members who have yet to follow get the offer only from a member who has."
 	LeftOutGuests     = "The offer to continue this conversation also leaves out {{.Names}}, who joined through the lost computer after its loss. If you are sure that a computer belongs to one of you, send its owner an invite."
 	LeaveReturns      = "If nobody else has followed to it yet, you return to the earlier conversation instead, and an offer of yours is withdrawn."
 	LeaveFollowing    = "You stop following, and return to the earlier conversation."

@@ -21,7 +21,7 @@ func Offer(o *chat.Offer) string {
 	}
 	who := WhoContinues(o)
 	if len(o.Unlinks) > 0 {
-		who += " Following also removes " + List(o.Unlinks) + " from your devices."
+		who += " Following also removes " + listAll(o.Unlinks) + " from your devices."
 	}
 	if o.Disputed {
 		who += " Careful: it comes from a computer that another offer leaves behind, and that may be in other hands."
@@ -38,13 +38,13 @@ func Offer(o *chat.Offer) string {
 func WhoContinues(o *chat.Offer) string {
 	who := "with all members."
 	if len(o.LeftOut) > 0 {
-		who = "without " + List(o.LeftOut) + "."
+		who = "without " + listAll(o.LeftOut) + "."
 	}
 	if !o.LostSince.IsZero() {
 		who += " The lost computer is not trusted from " + zone.Local(o.LostSince).Format(time.DateTime) + " on."
 	}
 	if len(o.Removed) > 0 {
-		who += " The new room includes " + List(o.Removed) + ", who had been removed since then."
+		who += " The new room includes " + listAll(o.Removed) + ", who had been removed since then."
 	}
 	return who
 }

@@ -362,13 +362,19 @@ func approval(w chat.Waiting) string {
 // List joins names for a sentence. It names the first three and counts the others.
 func List(names []string) string {
 	const most = 3
-	switch {
-	case len(names) == 0:
-		return "others"
-	case len(names) == 1:
-		return names[0]
-	case len(names) > most:
+	if len(names) > most {
 		return strings.Join(names[:most], ", ") + fmt.Sprintf(" and %d more", len(names)-most)
+	}
+	return listAll(names)
+}
+
+// listAll is like List, but omits nobody.
+func listAll(names []string) string {
+	switch len(names) {
+	case 0:
+		return "others"
+	case 1:
+		return names[0]
 	}
 	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
 }

@@ -48,3 +48,10 @@ func TestPendingDirectRequestTextSaysWhereMessagesAreDelivered(t *testing.T) {
 		}
 	}
 }
+
+func TestOfferNamesEverybodyWhoIsLeftOut(t *testing.T) {
+	o := chat.Offer{LeftOut: []string{"Ana", "Bob", "Cid", "Dee", "Eve"}}
+	if got := WhoContinues(&o); got != "without Ana, Bob, Cid, Dee and Eve." {
+		t.Errorf("it says %q", got)
+	}
+}

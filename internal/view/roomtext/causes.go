@@ -190,6 +190,7 @@ var conflictPhrases = map[chat.WarningKind]string{
 	chat.WarnLeftBehind:     phrase.LeftBehindDirect,
 	chat.WarnMissedSettings: phrase.MissedSettings,
 	chat.WarnMissedMembers:  phrase.MissedMembers,
+	chat.WarnLostMailbox:    phrase.LostMailbox,
 	chat.WarnLeftOutGuests:  phrase.LeftOutGuests,
 	chat.WarnRemovedCreator: phrase.RemovedCreator,
 	chat.WarnInviteEnded:    phrase.InviteEnded,

@@ -25,15 +25,15 @@ func OfferText(lang locale.Language, o *chat.Offer) string {
 	case len(o.LeftOut) == 0:
 		text = phrase.OfferToAll
 	}
-	text = lang.Tr(text, locale.Args{"Name": markup.VisibleLine(o.By), "Names": markup.VisibleLine(lang.Names(o.LeftOut))})
+	text = lang.Tr(text, locale.Args{"Name": markup.VisibleLine(o.By), "Names": markup.VisibleLine(lang.AllNames(o.LeftOut))})
 	if o.Included && !o.LostSince.IsZero() {
 		text += " " + lang.Tr(phrase.OfferLostSince, locale.Args{"Time": lang.FullTime(o.LostSince)})
 	}
 	if o.Included && len(o.Removed) > 0 {
-		text += " " + lang.Tr(phrase.OfferHasRemoved, locale.Args{"Names": markup.VisibleLine(lang.Names(o.Removed))})
+		text += " " + lang.Tr(phrase.OfferHasRemoved, locale.Args{"Names": markup.VisibleLine(lang.AllNames(o.Removed))})
 	}
 	if o.Included && len(o.Unlinks) > 0 {
-		text += " " + lang.Tr(phrase.OfferUnlinks, locale.Args{"Names": markup.VisibleLine(lang.Names(o.Unlinks))})
+		text += " " + lang.Tr(phrase.OfferUnlinks, locale.Args{"Names": markup.VisibleLine(lang.AllNames(o.Unlinks))})
 	}
 	if o.Disputed {
 		text += " " + lang.Tr(phrase.OfferDisputed)

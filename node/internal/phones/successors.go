@@ -25,8 +25,8 @@ var errCodeLeftBehind = chat.Errorf(chat.CodeForbidden,
 	"This conversation has gone on without the computer that made your QR code.").
 	WithHint("Ask another member for a new QR code, and do not use the old one again.")
 
-// RepeatDecisions removes and signs out the same phone users in successor as in the room of old.
-func (s *Service) RepeatDecisions(ctx context.Context, old *roomview.View, successor *replica.Room) error {
+// RepeatDecisions removes and signs out the same phone users in successor as the legacy of the room of old does.
+func (s *Service) RepeatDecisions(ctx context.Context, old *roomview.View, legacy *roomview.Legacy, successor *replica.Room) error {
 	for _, p := range old.Phones.List {
 		name := nameInLine(old, p.Person, p.Name)
 		_, isMerged := old.MergedPeople.Into(p.Person)
@@ -34,9 +34,9 @@ func (s *Service) RepeatDecisions(ctx context.Context, old *roomview.View, succe
 		switch {
 		case isMerged: // the person still takes part, under another key
 			continue
-		case p.Removed():
+		case legacy.HasRemovedPhone(p):
 			body = func(by string) []byte { return ordering.Dismissal{By: by, Person: p.Person, Name: name}.Encode() }
-		case old.SignedOutAt(p.Person) > 0:
+		case old.SignedOutBy(&legacy.SignOuts, p.Person) > 0:
 			body = func(by string) []byte { return ordering.SignOut{By: by, Person: p.Person, Name: name}.Encode() }
 		default:
 			continue
@@ -61,7 +61,7 @@ func (s *Service) movePeople(ctx context.Context, old, successor *replica.Room) 
 		if err != nil {
 			return err
 		}
-		if key == nil || p.Removed() {
+		if key == nil || old.View().Legacy.HasRemovedPhone(p) {
 			continue
 		}
 		if successor.View().Phones.Find(p.Person) == nil {

@@ -212,7 +212,8 @@ func (g *Registry) LeftBehindIn(v *roomview.View, sinceMS int64) (devices []orde
 				owner, _ := old.OwnerOf(d)
 				mayJoin := !v.Former(d) && !g.Host.Unlinked.Has(d)
 				isOfPartner := v.Pair.Kind == chat.Direct && owner.Person == v.Pair.Other && mayJoin
-				isBack := successor.View().Inside() && successor.View().Member[d]
+				newest := g.Newest(successor).View()
+				isBack := newest.Inside() && newest.Member[d]
 				isInRoom := v.Member[d] || isOfPartner
 				if isInRoom && !isBack && !slices.Contains(devices, d) {
 					devices = append(devices, d)

@@ -63,7 +63,9 @@ func (vs *views) legacy(v *roomview.View, offers []roomview.Offer) *roomview.Leg
 		Rules:     entrytext.RulesOf(&standing),
 		Timer:     time.Duration(standing.TimerSeconds) * time.Second,
 	}
-	if vs.lines.phoneDecisions.isShared {
+	phones, reinstated := vs.lines.phoneDecisions.without(g, isDisowned)
+	l.SignOuts, l.ReinstatedPhones = phones.signOuts, reinstated
+	if phones.isShared {
 		l.Rules = append(l.Rules, chat.RulePhones)
 	}
 	return l

@@ -14,11 +14,36 @@ type phoneDecisions struct {
 	signOuts roomview.SignOuts
 	isShared bool
 	sharedTS uint64 // of the decision that has set isShared
+
+	taken []*ordering.Entry // those decisions, and the removals of phone users
+}
+
+// without returns the effect that the decisions would have without the disowned ones. It also returns the phone users whom only
+// disowned decisions remove.
+func (d *phoneDecisions) without(
+	g *dag.Graph,
+	isDisowned func(ordering.DeviceKey, int64) bool,
+) (standing phoneDecisions, reinstated map[ordering.PersonKey]bool) {
+	reinstated = make(map[ordering.PersonKey]bool)
+	for _, e := range d.taken {
+		isVoid := isDisowned(e.Origin.Device, e.WallMS)
+		if dismissal, isDismissal := e.Dismissal(); isDismissal {
+			wereAllVoid, hasEarlier := reinstated[dismissal.Person]
+			reinstated[dismissal.Person] = isVoid && (wereAllVoid || !hasEarlier)
+		} else if !isVoid {
+			standing.take(e, g)
+		}
+	}
+	return standing, reinstated
 }
 
 // take applies e, and reports whether it was an authorized decision about phones.
 func (d *phoneDecisions) take(e *ordering.Entry, g *dag.Graph) bool {
 	if e.Kind != ordering.LineDecision {
+		return false
+	}
+	if _, isDismissal := e.Dismissal(); isDismissal { // the store has its effect
+		d.taken = append(d.taken, e)
 		return false
 	}
 	signOut, isSignOut := e.SignOut()
@@ -28,6 +53,7 @@ func (d *phoneDecisions) take(e *ordering.Entry, g *dag.Graph) bool {
 	if !isAboutPhones || !g.ByAdministrator(e.Ref()) {
 		return false
 	}
+	d.taken = append(d.taken, e)
 	switch {
 	case isSignOut:
 		d.signOuts.AddSignOut(signOut.Person, e.TS)

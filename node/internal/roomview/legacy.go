@@ -21,6 +21,14 @@ type Legacy struct {
 	Profile   Profile
 	Rules     []chat.Rule
 	Timer     time.Duration
+	SignOuts  SignOuts
+	// ReinstatedPhones is true for the phone users whose removals are all disowned.
+	ReinstatedPhones map[ordering.PersonKey]bool
+}
+
+// HasRemovedPhone reports whether a phone user is removed, and no offer disowns that. l may be nil.
+func (l *Legacy) HasRemovedPhone(p *Phone) bool {
+	return p.Removed() && (l == nil || !l.ReinstatedPhones[p.Person])
 }
 
 // Digest identifies the name, the profile, the rules and the timer.

@@ -40,8 +40,10 @@ func (s *SignOuts) Clone() SignOuts {
 
 // SignedOutAt returns the ts of the latest sign-out that concerns a browser with this key, or 0. A sign-out concerns
 // the person's own key, and the keys that were confirmed as that person before it.
-func (v *View) SignedOutAt(key ordering.PersonKey) uint64 {
-	s := &v.SignOuts
+func (v *View) SignedOutAt(key ordering.PersonKey) uint64 { return v.SignedOutBy(&v.SignOuts, key) }
+
+// SignedOutBy is like SignedOutAt for the given sign-outs.
+func (v *View) SignedOutBy(s *SignOuts, key ordering.PersonKey) uint64 {
 	latest := s.signedOutAt[key]
 	for range len(v.MergedPeople) { // concurrent merges can form a cycle
 		into, isMerged := v.MergedPeople[key]

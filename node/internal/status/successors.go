@@ -39,7 +39,22 @@ func (rp *Reporter) successorWarnings(v *roomview.View) (all []chat.Warning) {
 	if names := leftOutGuests(old); age < leftOutGuestsTTL && v.Room.Admin && len(names) > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnLeftOutGuests, Members: names, Room: v.Meta.Name, RoomID: v.Room.ID})
 	}
+	if names := lostMailboxes(old, v); v.Room.Admin && len(names) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnLostMailbox, Members: names, Room: v.Meta.Name, RoomID: v.Room.ID})
+	}
 	return all
+}
+
+// lostMailboxes names the mailboxes that a successor has taken over from old, and that have never been connected there, if they have
+// since been removed from old. A mailbox takes a successor only while it stores the old room (M16).
+func lostMailboxes(old, successor *roomview.View) (names []string) {
+	for _, b := range old.Mailboxes {
+		wasConnected := successor.IsOnline(b.Device) || !successor.LastSeen(b.Device).IsZero()
+		if b.Former && successor.IsMailbox(b.Device) && !wasConnected {
+			names = append(names, old.TitleOf(b.Device))
+		}
+	}
+	return names
 }
 
 // leftOutGuests names the computers that are left out of the successor of old, because they came in through a lost one.
