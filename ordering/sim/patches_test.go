@@ -5,18 +5,20 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"tertulia/internal/testing/testenv"
 )
 
-// patches are deliberate bugs that replace a piece of the source. The named scene must fail with each.
+// patches are deliberate bugs that replace a piece of the source. The named scene or test must fail with each.
 var patches = []struct {
 	bug          string
 	file         string // relative to the directory ordering
 	right, wrong string
 	scene        string
+	nodeTest     string // instead of a scene, if the bug needs two logs of one voter, which the simulator's invariants forbid
 }{
 	{
 		bug:   "L8: empty entries are adopted",
@@ -136,6 +138,13 @@ var patches = []struct {
 		right: "own != theirs.OrderHash {",
 		wrong: "own != theirs.OrderHash && false {",
 		scene: "p11_shorter_list_gets_a_snapshot",
+	},
+	{
+		bug:      "P11: a replica with a shorter list is shown that its order differs only after a recovery",
+		file:     "room/status.go",
+		right:    "own != theirs.OrderHash {",
+		wrong:    "own != theirs.OrderHash && st.finality.log.HasRecovery() {",
+		nodeTest: "TestRecoveryKeepsTheMessagesOfBothCopiesOfAVoter",
 	},
 	{
 		bug:   "P11: only different order hashes show a split",
@@ -379,10 +388,13 @@ func TestScenesDetectEachPatch(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			test := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-run", "TestTraces/"+p.scene, ".")
+			name, pkg, failures := "TestTraces/"+p.scene, ".", []string{" broken at ", errConditionFailed.Error()}
+			if p.nodeTest != "" {
+				name, pkg, failures = p.nodeTest, "../../node", []string{"--- FAIL: " + p.nodeTest}
+			}
+			test := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-tags", "ci", "-overlay", overlay, "-run", name, pkg)
 			out, _ := test.CombinedOutput()
-			breaksInvariant := strings.Contains(string(out), " broken at ")
-			if !breaksInvariant && !strings.Contains(string(out), errConditionFailed.Error()) {
+			if !slices.ContainsFunc(failures, func(failure string) bool { return strings.Contains(string(out), failure) }) {
 				t.Errorf("not detected:\n%s", out)
 			}
 		})
