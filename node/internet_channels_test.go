@@ -161,3 +161,71 @@ func TestOnlyAnAdministratorsKeeperAnswersAnotherMembersLinkIfNewcomersNeedAppro
 		}
 	})
 }
+
+// acceptedWhileOff returns a link for one use that names only Ana, who is off, and Bob, whose computer is an administrator's keeper.
+// Bob has accepted the guest, which is off too.
+func acceptedWhileOff(t *testing.T, life time.Duration) (link invite.Link, bob, guest *rig) {
+	all := acquainted(t, "Ana", "Bob")
+	ana, bob := all[0], all[1]
+	noError(t, ana.PromoteMember(t.Context(), lobby, "Bob"))
+	rule(chat.RuleAsk, true, all...)
+	bob.keepsGoing(chat.KeepOptions{On: true})
+	switchOff(bob)
+	time.Sleep(time.Minute)
+	text := ana.invite(chat.InviteOptions{Uses: 1, Expires: life})
+	switchOn(bob)
+	time.Sleep(meetingTime)
+	switchOff(ana)
+	guest = asksThrough(t, "Gil", bob, text)
+	bob.untilNewcomers(1)
+	switchOff(guest)
+	bob.succeeds(bob.AcceptNewcomer(t.Context(), lobby, "Gil"))
+	time.Sleep(meetingTime)
+	return must(invite.Parse(text, time.Now()))(t), bob, guest
+}
+
+func sharedChannelOf(link invite.Link) p2p.Channel {
+	sought := invites.GuestChannels(link)
+	return p2p.Channel{Role: p2p.InGroup, Secret: sought[len(sought)-1].Secret}
+}
+
+func TestUsedUpInviteIsAnsweredUntilItsGuestHasArrived(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		link, bob, guest := acceptedWhileOff(t, time.Hour)
+		if !bob.plans(sharedChannelOf(link)) {
+			t.Error("the accepted guest cannot find the keeper")
+		}
+		switchOn(guest)
+		guest.untilState(lobby, chat.Joined)
+		bob.until("the invite is no longer answered", func() bool { return !bob.plans(sharedChannelOf(link)) })
+	})
+}
+
+func TestUsedUpInviteWithoutExpiryIsNotAnsweredForever(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		link, bob, _ := acceptedWhileOff(t, -1)
+		isAnsweredAtFirst := bob.plans(sharedChannelOf(link))
+		switchOff(bob)
+		time.Sleep(replica.RequestGrace)
+		switchOn(bob)
+		if isAnswered := bob.plans(sharedChannelOf(link)); !isAnsweredAtFirst || isAnswered {
+			t.Errorf("answered at first: %t, after the grace period: %t", isAnsweredAtFirst, isAnswered)
+		}
+	})
+}
+
+func TestGuestSeeksTheUnnamedMemberThatHasItsRequestAfterTheInviteHasExpired(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		_, bob, guest := acceptedWhileOff(t, time.Hour)
+		switchOff(bob)
+		time.Sleep(2 * time.Hour)
+		switchOn(guest)
+		time.Sleep(time.Second)
+		if !guest.plans(p2p.Channel{Role: p2p.AsMember, Device: bob.device(), Newcomer: true}) {
+			t.Error("the guest does not seek the keeper")
+		}
+	})
+}

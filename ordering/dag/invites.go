@@ -181,12 +181,38 @@ func (m *membership) revoked(set *facts, key ordering.InviteKey) bool {
 
 // openInvites returns the invites that were not ended and are not used up.
 func (m *membership) openInvites() []Invite {
-	isUsedUp := func(i Invite) bool { return i.Uses > 0 && i.Used >= i.Uses }
-	return slices.DeleteFunc(m.unrevokedInvites(), isUsedUp)
+	return slices.DeleteFunc(m.unrevokedInvites(), Invite.IsUsedUp)
 }
 
 // UnrevokedInvites is like [Graph.Invites], but includes the invites that are used up.
 func (g *Graph) UnrevokedInvites() []Invite { return g.members.unrevokedInvites() }
+
+// Guest is a member that was admitted, and has not written an entry since.
+type Guest struct {
+	Device     ordering.DeviceKey
+	Invite     ordering.InviteKey
+	AdmittedMS int64 // by the clock of the admitting member
+}
+
+// SilentGuests returns the members that have not written an entry since their admission, once for each Admit entry in effect.
+func (g *Graph) SilentGuests() (guests []Guest) {
+	newest := make(map[ordering.DeviceKey]uint64, len(g.chains))
+	for origin, chain := range g.chains {
+		if len(chain) > 0 {
+			newest[origin.Device] = max(newest[origin.Device], chain[len(chain)-1].ts)
+		}
+	}
+	m := &g.members
+	for _, member := range g.Members() {
+		admits, _ := m.admits(m.all, member.Device)
+		for _, i := range admits {
+			if f := &m.list[i]; f.kind == ordering.KindAdmit && newest[f.device] <= f.at.TS {
+				guests = append(guests, Guest{Device: f.device, Invite: f.invite.Key, AdmittedMS: f.wallMS})
+			}
+		}
+	}
+	return guests
+}
 
 func (m *membership) unrevokedInvites() (list []Invite) {
 	var made []int

@@ -269,6 +269,9 @@ type Invite struct {
 	Used uint32
 }
 
+// IsUsedUp reports whether the invite has admitted as many devices as it may.
+func (i Invite) IsUsedUp() bool { return i.Uses > 0 && i.Used >= i.Uses }
+
 // Invites returns the invites that are neither revoked nor used up, including expired ones, in the tentative
 // order of their entries.
 func (g *Graph) Invites() []Invite { return g.members.openInvites() }

@@ -112,7 +112,7 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 	groups := 0
 	for _, r := range rooms {
 		v, hosted := r.View(), states[r].hosted
-		joins = append(joins, p.joinChannels(v)...)
+		joins = append(joins, p.joinChannels(r)...)
 		if link := r.EnteredInvite(); link != nil && v.Inside() { // this device may have been removed without knowing it
 			joins = append(joins, p.inviteChannels(*link)...)
 		}
@@ -154,7 +154,8 @@ func (p *Planner) stateOf(ctx context.Context, r *replica.Room) roomState {
 	shared := p.Shared(r.ID)
 	awaitsKey := !v.Kept && !old.secret.IsKnown()
 	unchanged := old.entries == v.Entries && old.shared == shared
-	if unchanged && !awaitsKey && !old.hosted.Incomplete {
+	hasGuestArrived := slices.ContainsFunc(old.hosted.Awaited, v.IsOnline)
+	if unchanged && !awaitsKey && !old.hosted.Incomplete && !hasGuestArrived {
 		return old
 	}
 	secret, _ := r.GroupSecret(ctx) // if the room has stopped, the next call fails too
@@ -216,7 +217,8 @@ func pastChannels(v *roomview.View, past replica.PastSecrets) (channels []p2p.Ch
 }
 
 // joinChannels returns the channels of the invite with which this node is joining a room.
-func (p *Planner) joinChannels(v *roomview.View) (channels []p2p.Channel) {
+func (p *Planner) joinChannels(r *replica.Room) (channels []p2p.Channel) {
+	v := r.View()
 	if v.Meta.State != string(chat.Joining) {
 		return nil
 	}
@@ -225,9 +227,12 @@ func (p *Planner) joinChannels(v *roomview.View) (channels []p2p.Channel) {
 		return nil
 	}
 	channels = p.inviteChannels(link)
-	if v.RequestKept { // the members no longer announce an invite that has expired, or is revoked or used up
+	if v.RequestKept { // the members no longer announce an invite that has expired or is revoked
 		for _, peer := range link.Peers {
 			channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: peer.Device})
+		}
+		for _, d := range r.UnnamedMembers() {
+			channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: d, Newcomer: true})
 		}
 	}
 	return channels

@@ -1,14 +1,18 @@
 package invites
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	core "tertulia/ordering/room"
 	"tertulia/p2p"
 )
 
@@ -29,18 +33,31 @@ func (r Manager) addInternet(l *invite.Link) {
 	l.Ticket = secret.Ticket(l.PublicKey())
 }
 
-// Hosted has the channels in which a node waits for the holders of a room's valid invites, newest first.
+// Hosted has the channels in which a node waits for the holders of a room's invites, newest first.
 type Hosted struct {
 	Own     []p2p.Channel
 	Foreign []p2p.Channel // for invites of other members, whose links may name this node
 	Shared  []p2p.Channel // for the same invites, in case their links do not name this node
 	// Incomplete means that an own invite's secret is missing, and may arrive without a new entry.
 	Incomplete bool
+	// Awaited has the admitted guests that have yet to arrive. They may do so without a new entry.
+	Awaited []ordering.DeviceKey
 }
 
-// HostChannels returns the channels for the room's valid invites.
+// HostChannels returns the channels for the room's valid invites, and for the used-up invites whose guests have yet to arrive.
 func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (hosted Hosted, err error) {
-	standing, secrets, err := r.Invites(ctx)
+	_, secrets, err := r.Invites(ctx)
+	if err != nil {
+		return Hosted{}, err
+	}
+	guests, err := r.awaitedGuests(ctx)
+	if err != nil {
+		return Hosted{}, err
+	}
+	for _, g := range guests {
+		hosted.Awaited = append(hosted.Awaited, g.Device)
+	}
+	answered, err := r.answeredInvites(ctx, guests)
 	if err != nil {
 		return Hosted{}, err
 	}
@@ -52,14 +69,14 @@ func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (h
 	if r.View().IsKeptHere() {
 		foreignLimit = maxKeptInvites
 	}
-	for _, i := range slices.Backward(standing) {
+	for _, i := range slices.Backward(answered) {
 		secret, known := secrets[i.Key]
 		channel := p2p.Channel{Role: p2p.AsHost, Secret: secret, Room: r.ID, ExpiresMS: i.ExpiresMS}
 		switch {
 		case known:
 			hosted.Own = append(hosted.Own, channel)
 		case i.By == r.Host.Device:
-			hosted.Incomplete = true
+			hosted.Incomplete = hosted.Incomplete || !i.IsUsedUp()
 		case group.IsKnown() && len(hosted.Foreign) < foreignLimit:
 			tickets, err := r.answeredTickets(ctx, group, i.Key)
 			if err != nil {
@@ -76,6 +93,41 @@ func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (h
 		}
 	}
 	return hosted, nil
+}
+
+// awaitedGuests returns the members that have neither written an entry nor been connected since their admission. It leaves out
+// linked devices, which have channels of their own.
+func (r Manager) awaitedGuests(ctx context.Context) ([]dag.Guest, error) {
+	v := r.View()
+	guests, err := replica.Inspect(ctx, r.Room, func(c *core.Core) []dag.Guest { return c.Graph().SilentGuests() })
+	return slices.DeleteFunc(guests, func(g dag.Guest) bool {
+		hasArrived := v.IsOnline(g.Device) || v.Seen[g.Device].After(time.UnixMilli(g.AdmittedMS))
+		return hasArrived || v.FirstOf(g.Device) != g.Device
+	}), err
+}
+
+// answeredInvites returns the invites whose holders may be looking for a member, oldest first. A guest that was admitted while it
+// was off has only its link to search with, so the list includes the used-up invites of the awaited guests. Their ExpiresMS is at
+// most [replica.RequestGrace] after the admission.
+func (r Manager) answeredInvites(ctx context.Context, awaited []dag.Guest) (answered []dag.Invite, err error) {
+	awaitedUntil := make(map[ordering.InviteKey]int64)
+	for _, g := range awaited {
+		awaitedUntil[g.Invite] = max(awaitedUntil[g.Invite], g.AdmittedMS+replica.RequestGrace.Milliseconds())
+	}
+	unrevoked, err := replica.Inspect(ctx, r.Room, func(c *core.Core) []dag.Invite { return c.Graph().UnrevokedInvites() })
+	for _, i := range unrevoked {
+		if i.IsUsedUp() {
+			until, isAwaited := awaitedUntil[i.Key]
+			if !isAwaited {
+				continue
+			}
+			i.ExpiresMS = min(cmp.Or(i.ExpiresMS, until), until)
+		}
+		if i.ExpiresMS == 0 || r.Host.Now().UnixMilli() < i.ExpiresMS {
+			answered = append(answered, i)
+		}
+	}
+	return answered, err
 }
 
 // answeredTickets returns the tickets of another member's invite for which this node announces itself. Only a keeper answers the

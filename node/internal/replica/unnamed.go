@@ -78,6 +78,10 @@ func (j *joining) askAnyMember(
 	return j.askOnce(ctx, l, false, connected...)
 }
 
+// UnnamedMembers returns the members that this device has found while joining, and that its link does not name. The caller must
+// not modify the result.
+func (r *Room) UnnamedMembers() []ordering.DeviceKey { return *r.joining.found.Load() }
+
 // unnamedMembers finds the members that a link does not name. One goroutine owns it.
 type unnamedMembers struct {
 	host  *host.Host
