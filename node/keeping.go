@@ -214,7 +214,8 @@ func (n *Node) nameKeepers(id ordering.RoomID, room *chat.Room) {
 	for _, b := range r.View().Mailboxes {
 		peerID := p2p.PeerIDOf(b.Device)
 		if i := slices.IndexFunc(room.Mailboxes, func(shown chat.Mailbox) bool { return shown.PeerID == peerID }); i >= 0 {
-			room.Mailboxes[i].Keeper, _, _ = n.rooms.KeeperOf(b.Device)
+			keeper, _ := n.rooms.KeeperOf(b.Device)
+			room.Mailboxes[i].Keeper = keeper.Title
 		}
 	}
 }

@@ -287,12 +287,7 @@ func TestKeeperDeliversTheDirectMessagesOfAMemberWhoHasLeftTheGroupSince(t *test
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		_, bob, cid := familyWithKeeper(t)
-		bob.leavesDirectMessage("Cid", "hello")
-		cid.workAlone(func() {
-			cid.until("the request is here", func() bool { return cid.directWith("Bob").Waiting.Reason == chat.WaitRequest })
-			noError(t, cid.AnswerRequest(t.Context(), cid.directWith("Bob").ID, true))
-			time.Sleep(meetingTime)
-		})
+		talksThroughKeeper(t, bob, cid)
 		bob.leavesDirectMessage("Cid", "goodbye")
 		bob.workAlone(func() {
 			bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
@@ -349,6 +344,57 @@ func TestRemovedMembersRequestLosesItsTickAtTheKeeper(t *testing.T) {
 		time.Sleep(time.Minute)
 		if room := bob.directWith("Cid"); len(room.Mailboxes) > 0 || room.Last.Mailed {
 			t.Errorf("the mailboxes are %+v, and the message is mailed: %t", room.Mailboxes, room.Last.Mailed)
+		}
+	})
+}
+
+// talksThroughKeeper makes Bob and Cid, who are off, start a direct conversation at the keeper. It returns the room's id.
+func talksThroughKeeper(t *testing.T, bob, cid *rig) (direct string) {
+	bob.leavesDirectMessage("Cid", "hello")
+	cid.workAlone(func() {
+		cid.until("the request is here", func() bool { return cid.directWith("Bob").Waiting.Reason == chat.WaitRequest })
+		direct = cid.directWith("Bob").ID
+		noError(t, cid.AnswerRequest(t.Context(), direct, true))
+		time.Sleep(meetingTime)
+	})
+	return direct
+}
+
+func TestKeepersMailboxDrainsAlthoughTheRecipientWasRemovedFromAnotherGroup(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		_, bob, cid := familyWithKeeper(t)
+		switchOn(bob, cid)
+		club := bob.create("club")
+		cid.join(bob.invite(chat.InviteOptions{Room: club.ID}))
+		time.Sleep(meetingTime)
+		bob.succeeds(bob.RemoveMember(t.Context(), club.ID, cid.PeerID()))
+		time.Sleep(meetingTime)
+		switchOff(bob, cid)
+		talksThroughKeeper(t, bob, cid)
+		bob.leavesDirectMessage("Cid", "goodbye")
+
+		switchOn(bob)
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		time.Sleep(time.Minute)
+		if room := bob.directWith("Cid"); len(room.Mailboxes) != 1 || !room.Last.Mailed {
+			t.Errorf("the mailboxes are %+v, and the message is mailed: %t", room.Mailboxes, room.Last.Mailed)
+		}
+	})
+}
+
+func TestKeeperDeliversWhatARemovedMemberHasLeftInAnAcceptedConversation(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, cid := familyWithKeeper(t)
+		direct := talksThroughKeeper(t, bob, cid)
+		bob.leavesDirectMessage("Cid", "goodbye")
+		ana.expel(bob)
+		switchOn(cid)
+		cid.until("the mailbox is out of the conversation", func() bool { return len(cid.state(direct).Mailboxes) == 0 })
+		page := must(cid.Page(t.Context(), chat.PageQuery{Room: direct}))(t)
+		if !slices.ContainsFunc(page.Messages, func(m chat.Message) bool { return m.Text == "goodbye" }) {
+			t.Errorf("Cid has only %+v", page.Messages)
 		}
 	})
 }

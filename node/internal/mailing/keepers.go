@@ -86,21 +86,24 @@ func (o *round) followKeepers(ctx context.Context, r *replica.Room) {
 
 // isDraining reports whether a keeper's mailbox must stay in a direct conversation for now, although one of the two people is no
 // longer in the keeper's group. The mailbox stays at least until this device is connected to it. Unless one of the two was
-// removed, the mailbox also stays until the other person has this device's messages.
+// removed from that group, the mailbox also stays until the other person has this device's messages.
 func (o *round) isDraining(ctx context.Context, r *replica.Room, mailbox ordering.DeviceKey) bool {
-	if _, _, isRunning := o.client.rooms.KeeperOf(mailbox); !isRunning {
+	keeper, isRunning := o.client.rooms.KeeperOf(mailbox)
+	if !isRunning {
 		return false
 	}
 	v := r.View()
 	if !slices.Contains(v.Connected, mailbox) {
 		return true
 	}
-	if o.isRemovedFromGroupOf(mailbox) { // the other person takes no request from a removed member
-		return false
-	}
-	for d := range v.Member {
-		if !v.Ours(d) && o.client.rooms.WasRemoved(d) { // the mailbox would let that person follow the keeper
+	for _, group := range keeper.Groups {
+		if group.Removed { // the other person takes no request from a removed member
 			return false
+		}
+		for d := range v.Member {
+			if !v.Ours(d) && group.Expelled(d) { // the mailbox would let that person follow the keeper
+				return false
+			}
 		}
 	}
 	newest, _, _, err := o.client.host.Store.Page(ctx, r.ID, storage.Query{Limit: chat.MaxPage})
@@ -108,19 +111,6 @@ func (o *round) isDraining(ctx context.Context, r *replica.Room, mailbox orderin
 	return err != nil || slices.ContainsFunc(newest, func(line storage.Row) bool {
 		return line.Kind.Said() && line.ID.Origin.Device == v.Origin.Device && line.ID.Seq > delivered[line.ID.Origin]
 	})
-}
-
-// isRemovedFromGroupOf reports whether this device was removed from a group whose keeper offers the given mailbox.
-func (o *round) isRemovedFromGroupOf(mailbox ordering.DeviceKey) bool {
-	for _, group := range o.client.rooms.All() {
-		v := group.View()
-		for _, link := range v.LastKeeperMailboxes() {
-			if v.Removed && link.Node.Device == mailbox {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 func mailedByKey(r *replica.Room, mailbox ordering.DeviceKey) string {
@@ -178,7 +168,7 @@ func (o *round) endKeeper(ctx context.Context, r *replica.Room, mailbox ordering
 	if err != nil || string(state) != keeperUsed {
 		return err
 	}
-	_, _, isRunning := o.client.rooms.KeeperOf(mailbox)
+	_, isRunning := o.client.rooms.KeeperOf(mailbox)
 	if isRunning && o.client.host.Connections.Age(mailbox) < drainingTime {
 		return errMayHoldMore
 	}

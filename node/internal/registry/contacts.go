@@ -284,8 +284,8 @@ func (g *Registry) NameOf(d ordering.DeviceKey) string {
 		}
 	}
 	said := g.Host.Connections.NameOf(d)
-	if _, name, isKeepers := g.KeeperOf(d); isKeepers {
-		said = name
+	if keeper, isKeepers := g.KeeperOf(d); isKeepers {
+		said = keeper.MailboxName
 	}
 	name := said
 	for _, r := range g.All() {
@@ -305,17 +305,26 @@ func (g *Registry) NameOf(d ordering.DeviceKey) string {
 	return name
 }
 
-// KeeperOf returns the title of the member who offers the mailbox d in a group that they keep going, and the mailbox's node id.
-func (g *Registry) KeeperOf(d ordering.DeviceKey) (keeper, nodeID string, isKeepers bool) {
+// Keeper describes the member who offers a mailbox in the groups that they keep going.
+type Keeper struct {
+	Title       string
+	MailboxName string           // the mailbox's node id
+	Groups      []*roomview.View // includes the groups that this device is no longer in
+}
+
+// KeeperOf returns the keeper who offers the mailbox d, and reports whether there is one.
+func (g *Registry) KeeperOf(d ordering.DeviceKey) (k Keeper, isKeepers bool) {
 	for _, r := range g.All() {
 		v := r.View()
 		for member, link := range v.LastKeeperMailboxes() {
 			if link.Node.Device == d {
-				return v.TitleOf(member), naming.Shown(link.Username, "?"), true
+				k.Title = cmp.Or(k.Title, v.TitleOf(member))
+				k.MailboxName = cmp.Or(k.MailboxName, naming.Shown(link.Username, "?"))
+				k.Groups = append(k.Groups, v)
 			}
 		}
 	}
-	return "", "", false
+	return k, len(k.Groups) > 0
 }
 
 // RefreshDirects updates the views of the direct conversations that depend on the groups: those that await the other

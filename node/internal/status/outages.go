@@ -86,7 +86,7 @@ func (rp *Reporter) UnreachedMailboxes(ctx context.Context, given []chat.Warning
 			if b.Former || length < unreachedAfter {
 				continue
 			}
-			if _, _, isKeepers := rp.rooms.KeeperOf(b.Device); isKeepers { // the user has no link of it, and nothing to repair
+			if _, isKeepers := rp.rooms.KeeperOf(b.Device); isKeepers { // the user has no link of it, and nothing to repair
 				continue
 			}
 			id := p2p.PeerIDOf(b.Device)
