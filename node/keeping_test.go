@@ -398,3 +398,26 @@ func TestKeeperDeliversWhatARemovedMemberHasLeftInAnAcceptedConversation(t *test
 		}
 	})
 }
+
+func TestFileThatWasDownloadedFromTheKeeperStaysDeliveredWhenTheKeeperEnds(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, cid := familyWithKeeper(t)
+		direct := talksThroughKeeper(t, bob, cid)
+		bob.workAlone(func() {
+			time.Sleep(meetingTime)
+			file := must(bob.AddFile(t.Context(), "note.txt", strings.NewReader("a small file"), chat.FileOptions{}))(t)
+			must(bob.Send(t.Context(), chat.Draft{Room: direct, File: file}))(t)
+			time.Sleep(meetingTime)
+		})
+		cid.workAlone(func() { time.Sleep(meetingTime) })
+		switchOn(bob)
+		time.Sleep(meetingTime)
+
+		ana.keepsGoing(chat.KeepOptions{})
+		bob.until("the mailbox is out of the conversation", func() bool { return len(bob.state(direct).Mailboxes) == 0 })
+		if count := bob.state(direct).UndeliveredFiles; count > 0 {
+			t.Errorf("%d files count as undelivered", count)
+		}
+	})
+}

@@ -279,7 +279,7 @@ func (ds *Deliveries) noteRead(ctx context.Context, r *replica.Room, row *storag
 	}
 }
 
-// NoteRecipient records that a device has a file, according to one of the user's linked devices. A report about a carrier is
+// NoteRecipient records that a device has a file, according to a linked device or a mailbox. A report about a carrier is
 // ignored if this device has its own record of that carrier, which may have evicted the file since.
 func (ds *Deliveries) NoteRecipient(ctx context.Context, id files.ID, to Recipient) {
 	switch {

@@ -1,6 +1,7 @@
 package mailbox
 
 import (
+	"bytes"
 	"context"
 	"encoding/hex"
 	"encoding/json"
@@ -24,6 +25,7 @@ const (
 	MaxOffers   = 256                 // files or releases in one call
 	maxFiles    = storage.MaxSettings // files stored per room
 	maxFileRefs = 64                  // referring entries recorded per file
+	maxHolders  = 4                   // devices recorded per file, besides its sender
 	partialDays = 7                   // days after which an incomplete file is deleted
 	leastFile   = 4 << 10             // minimum bytes charged per file
 )
@@ -34,6 +36,8 @@ type keptFile struct {
 	Entries []EntryID // entries that refer to the file
 	Offered time.Time // when the latest of those entries was first offered
 	Undated bool      `json:",omitempty"` // no member had confirmed the date in Offered
+	// Holders are the devices in a private room that have offered the file of another device's entry, and so have all of it.
+	Holders [][]byte `json:",omitempty"`
 }
 
 // OfferFiles announces files to a mailbox, which then downloads them from the members. An empty list only
@@ -51,6 +55,9 @@ type Offer struct {
 // Offered is the reply of OfferFiles.
 type Offered struct {
 	Fates []OfferStatus // one for each offer
+	// Holders has, by the index of an offer of the caller's own entry, the keys of the other devices that have offered that file.
+	// It is empty in a group, and from versions up to 0.4.0.
+	Holders map[int][][]byte `json:",omitempty"`
 	roomview.Space
 	// Since is when the mailbox created its copy of the room, in Unix nanoseconds. If it changes, the effects
 	// of earlier calls are lost.
@@ -109,10 +116,17 @@ func (m *Mailbox) offer(
 	sub.waits = sub.waits || len(offers) > 0
 	k.subscribers[d] = sub
 	m.mu.Unlock()
-	for _, o := range offers {
+	reply.Holders = make(map[int][][]byte)
+	for i, o := range offers {
 		fate, err := m.takeFile(ctx, r, k, o)
+		if err == nil {
+			err = m.noteHolder(ctx, r, k, o, d)
+		}
 		if err != nil {
 			return reply, err
+		}
+		if holders := k.files[files.ID(o.File)].Holders; len(holders) > 0 && o.Entry.Origin.Device == d {
+			reply.Holders[i] = holders
 		}
 		if fate == Coming {
 			m.cache.Fetch(r, d, &ordering.File{ID: ordering.Hash(o.File), Size: uint64(o.Size)})
@@ -168,6 +182,20 @@ func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *storedRoom, 
 		return fate, nil
 	}
 	return fate, m.noteFiles(ctx, r.ID, k, map[files.ID]keptFile{id: f})
+}
+
+// noteHolder records that d has the file of an offer, so that the sender learns of the delivery even if the two never meet. The
+// caller must hold [storedRoom.writeMu].
+func (m *Mailbox) noteHolder(ctx context.Context, r *replica.Room, k *storedRoom, o Offer, d ordering.DeviceKey) error {
+	id := files.ID(o.File)
+	f, isStored := k.files[id]
+	isRecorded := slices.ContainsFunc(f.Holders, func(key []byte) bool { return bytes.Equal(key, d[:]) })
+	isNews := isStored && !isRecorded && d != o.Entry.Origin.Device
+	if !isNews || !r.View().Private() || len(f.Holders) >= maxHolders {
+		return nil
+	}
+	f.Holders = append(slices.Clone(f.Holders), d[:])
+	return m.noteFiles(ctx, r.ID, k, map[files.ID]keptFile{id: f})
 }
 
 // outlived reports whether at least the given number of days has passed. A negative number means no limit.

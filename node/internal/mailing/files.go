@@ -49,6 +49,7 @@ func (t *route) offerFiles(ctx context.Context) (pending bool, err error) {
 			t.forget()
 		}
 		for i, fate := range reply.Fates {
+			t.noteHolders(ctx, files.ID(some[i].File), reply.Holders[i])
 			if fate == mailbox.Whole {
 				t.whole[files.ID(some[i].File)] = true
 			}
@@ -61,6 +62,16 @@ func (t *route) offerFiles(ctx context.Context) (pending bool, err error) {
 	}
 	t.cache.Deliveries.NoteMailed(ctx, t.room.ID, t.mailbox, maps.Clone(t.whole))
 	return pending, nil
+}
+
+// noteHolders records the members that have a file according to the mailbox. Their copies count only as carried, so that this
+// device does not rely on them before it has asked those members itself.
+func (t *route) noteHolders(ctx context.Context, id files.ID, keys [][]byte) {
+	for _, key := range keys {
+		if len(key) == len(ordering.DeviceKey{}) && t.room.View().Member[ordering.DeviceKey(key)] {
+			t.cache.Deliveries.NoteRecipient(ctx, id, filecache.Recipient{Device: ordering.DeviceKey(key), IsCarrier: true})
+		}
+	}
 }
 
 // offers returns the files that the mailbox has not yet reported as complete or obsolete, oldest first.
