@@ -26,6 +26,9 @@ import (
 
 // A keeper holds the direct conversations of other people. It must not get their keys, and they must not appear among its own
 // rooms. The keeper therefore runs an ordinary mailbox, as a second node with its own key, port and directory.
+//
+// The two nodes stay connected, and the keeper treats its mailbox like a member of the kept groups in the network layer: it
+// passes the mailbox's addresses on, and relays for it. A member that reaches the keeper therefore reaches the mailbox too.
 
 // keeperMailbox is the running mailbox of a keeper.
 type keeperMailbox struct {
@@ -103,6 +106,7 @@ func (n *Node) keeperMailboxConfig() Config {
 		lookupIP:      n.cfg.lookupIP,
 		sockets:       n.cfg.sockets,
 		clock:         n.cfg.clock,
+		keeper:        n.host,
 	}
 	for _, addr := range n.cfg.Listen {
 		cfg.Listen = append(cfg.Listen, listenPort.ReplaceAllString(addr, "/$1/0"))
@@ -113,6 +117,29 @@ func (n *Node) keeperMailboxConfig() Config {
 		cfg.Port = port
 	}
 	return cfg
+}
+
+// tieCompanion adds the connections between a keeper and its mailbox to ties, and returns the other of the two nodes, or zero.
+// The mailbox also seeks the users that are connected with the keeper, because a relayed connection needs both sides.
+func (n *Node) tieCompanion(ties map[ordering.DeviceKey]p2p.LinkPriority) (companion ordering.DeviceKey) {
+	if n.cfg.keeper == nil {
+		for _, r := range n.rooms.All() {
+			if mailbox, isOffered := r.View().OwnKeeperMailbox(); isOffered {
+				ties[mailbox], companion = p2p.Calm, mailbox
+			}
+		}
+		return companion
+	}
+	keeper := n.cfg.keeper.Device
+	ties[keeper] = p2p.Calm
+	n.host.Net.Remember(keeper, n.cfg.keeper.Net.Addrs())
+	users := n.cfg.users()
+	for _, d := range n.cfg.keeper.Net.ConnectedMembers() {
+		if slices.Contains(users, d) {
+			ties[d] = max(ties[d], p2p.Calm)
+		}
+	}
+	return keeper
 }
 
 // stop waits until the mailbox has stopped. m may be nil.
@@ -160,6 +187,7 @@ func (m *keeperMailbox) setUsers(groups []*replica.Room) {
 	slices.SortFunc(users, ordering.DeviceKey.Compare)
 	users = slices.Compact(users)
 	if !slices.Equal(users, *m.users.Swap(&users)) {
+		m.node.membersChanged()
 		m.node.host.Notify(chat.Changes{Node: true})
 	}
 }

@@ -1,14 +1,18 @@
 package node
 
 import (
+	"context"
+	"net"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
+	"tertulia/p2p"
 )
 
 func (r *rig) keepsGoing(o chat.KeepOptions) chat.Keeping {
@@ -418,6 +422,60 @@ func TestFileThatWasDownloadedFromTheKeeperStaysDeliveredWhenTheKeeperEnds(t *te
 		bob.until("the mailbox is out of the conversation", func() bool { return len(bob.state(direct).Mailboxes) == 0 })
 		if count := bob.state(direct).UndeliveredFiles; count > 0 {
 			t.Errorf("%d files count as undelivered", count)
+		}
+	})
+}
+
+// firewalled are sockets that cannot dial one TCP port.
+type firewalled struct {
+	p2p.Sockets
+	port int
+}
+
+func (f firewalled) DialContext(ctx context.Context, network, address string) (net.Conn, error) {
+	if strings.HasSuffix(address, ":"+strconv.Itoa(f.port)) {
+		<-ctx.Done()
+		return nil, ctx.Err()
+	}
+	return f.Sockets.DialContext(ctx, network, address)
+}
+
+func TestKeepersMailboxIsReachedThroughItsKeeper(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, _ := familyWithKeeper(t)
+		bob.cfg.sockets = firewalled{bob.cfg.sockets, must(ana.Keeping(t.Context(), lobby))(t).MailboxPort}
+		switchOn(bob)
+		bobsPort := listeningPortIn(bob.Addrs())
+		switchOff(ana)
+		room, _ := bob.writeTo("Cid", "hello")
+		time.Sleep(10 * time.Minute)
+		ana.cfg.sockets = firewalled{ana.cfg.sockets, bobsPort}
+		switchOn(ana)
+		for bob.host.Connections.Silent(ana.device()) {
+			time.Sleep(time.Second)
+		}
+		time.Sleep(10 * time.Second)
+		if last := bob.state(room).Last; !last.Mailed {
+			t.Errorf("the last line is %+v", last)
+		}
+	})
+}
+
+func TestKeeperDoesNotCountItsOwnMailboxAsAPeer(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, _, _ := familyWithKeeper(t)
+		switchOff(ana)
+		switchOn(ana)
+		time.Sleep(meetingTime)
+		if peers := must(ana.Status(t.Context()))(t).Peers; len(peers) != 2 || ana.reporter.Online() != 0 {
+			t.Errorf("%d are online, and the peers are %+v", ana.reporter.Online(), peers)
+		}
+		ana.keeper.mu.Lock()
+		defer ana.keeper.mu.Unlock()
+		if peers := ana.keeper.mailbox.node.host.Net.Peers(); len(peers) > 0 {
+			t.Errorf("the mailbox compares its clock with %+v", peers)
 		}
 	})
 }

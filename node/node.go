@@ -87,6 +87,8 @@ type Config struct {
 
 	// users is set for the mailbox of a keeper. It returns the devices that must be able to find that mailbox.
 	users func() []ordering.DeviceKey
+	// keeper is set together with users, and is the host of that keeper.
+	keeper *host.Host
 
 	answers  func(handler) p2p.Handler // test hook: simulates a dishonest member
 	noMail   bool                      // test hook: simulates a version without mailbox support

@@ -114,6 +114,7 @@ func (n *Node) membersChanged() {
 		ties[b.Device] = max(ties[b.Device], p2p.Calm)
 		n.host.Net.Remember(b.Device, host.FullAddrs(b))
 	}
+	n.host.Net.SetCompanion(n.tieCompanion(ties))
 	n.host.Net.Members(ties)
 	n.host.Net.LargeRooms(largeRooms)
 	n.host.Net.Topics(topics)
@@ -156,7 +157,9 @@ func (n *Node) shareLocked(d ordering.DeviceKey) {
 	var reviewIn time.Duration
 	for _, r := range n.rooms.All() {
 		v := r.View()
-		if !v.Eligible(d) {
+		mailbox, isOffered := v.OwnKeeperMailbox()
+		isOwnMailbox := isOffered && d == mailbox
+		if !v.Eligible(d) && !isOwnMailbox {
 			continue
 		}
 		if isOnlyShownRemoval := v.Removed && v.Member[n.host.Device]; isOnlyShownRemoval {
@@ -245,6 +248,9 @@ func (n *Node) causesChanged() {
 func (n handler) PeerHears(d ordering.DeviceKey, hears []ordering.DeviceKey) {
 	n.observe(d, func(v *core.PeerHealth) { v.Hears = hears })
 	n.phones.Wake()
+	if n.cfg.keeper != nil && d == n.cfg.keeper.Device { // see tieCompanion
+		n.host.Go(func(context.Context) { n.membersChanged() })
+	}
 }
 
 func (n handler) PeerMoved(ordering.DeviceKey) { n.host.Notify(chat.Changes{Node: true}) }

@@ -71,6 +71,7 @@ type peers struct {
 
 	mu         sync.Mutex
 	links      map[ordering.DeviceKey]*link
+	companion  ordering.DeviceKey                       // see SetCompanion
 	shares     map[ordering.DeviceKey][]ordering.RoomID // rooms shared with each device, connected or not
 	welcomed   map[ordering.DeviceKey]bool              // admitted by the Handler, not in Members yet
 	found      map[ordering.DeviceKey]time.Time         // when each node was last seen on mDNS
@@ -299,6 +300,14 @@ func (p *peers) RTT(d ordering.DeviceKey) time.Duration {
 	return 0
 }
 
+// SetCompanion names a node that runs in the same process, or none if d is zero. Peers and ConnectedMembers omit that node, because
+// a connection to it says nothing about the network or the clock.
+func (p *peers) SetCompanion(d ordering.DeviceKey) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.companion = d
+}
+
 // ConnectedMembers returns the members that have a connection, including suspected ones, in no particular order. It
 // is much cheaper than Peers.
 func (p *peers) ConnectedMembers() []ordering.DeviceKey {
@@ -306,7 +315,7 @@ func (p *peers) ConnectedMembers() []ordering.DeviceKey {
 	defer p.mu.Unlock()
 	var list []ordering.DeviceKey
 	for d, l := range p.links {
-		if l.member && l.session() != nil {
+		if l.member && l.session() != nil && d != p.companion {
 			list = append(list, d)
 		}
 	}
@@ -319,6 +328,9 @@ func (p *peers) Peers() []Peer {
 	defer p.mu.Unlock()
 	list := make([]Peer, 0, len(p.links))
 	for d, l := range p.links {
+		if d == p.companion {
+			continue
+		}
 		x := Peer{
 			Device:  d,
 			PeerID:  l.idText,

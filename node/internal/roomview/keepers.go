@@ -33,6 +33,15 @@ func (v *View) KeeperMailboxes() map[ordering.DeviceKey]invite.Mailbox {
 	return v.LastKeeperMailboxes()
 }
 
+// OwnKeeperMailbox returns the mailbox that this device offers as a keeper of the group, if there is one.
+func (v *View) OwnKeeperMailbox() (mailbox ordering.DeviceKey, isOffered bool) {
+	if !v.IsKeptHere() {
+		return mailbox, false
+	}
+	link, isOffered := v.KeeperMailboxes()[v.Origin.Device]
+	return link.Node.Device, isOffered
+}
+
 // LastKeeperMailboxes is like KeeperMailboxes. If this device is no longer a member, it returns the last links that it has seen.
 func (v *View) LastKeeperMailboxes() (links map[ordering.DeviceKey]invite.Mailbox) {
 	for d, text := range v.Keepers {
