@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/invite"
 )
 
 // warned reports whether the status of a node warns of a kind, and of whom.
@@ -69,6 +70,22 @@ func TestInternetSearchIsSuggestedOnlyAfterADayWithoutAnyMember(t *testing.T) {
 				}
 			})
 			time.Sleep(24 * time.Hour)
+		}
+	})
+}
+
+func TestLinkDoesNotWorkFromAnywhereThroughTheInvitersOwnRelay(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := party(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		link := must(invite.Parse(ana.invite(chat.InviteOptions{}), time.Now()))(t)
+		for relay, want := range map[*rig]bool{ana: false, cid: true} {
+			relayed := "/ip4/192.0.1.1/tcp/4001/p2p/" + relay.PeerID() + "/p2p-circuit"
+			link.Peers = []invite.Peer{link.Peers[0], {Device: bob.device(), Addrs: []string{relayed}}}
+			if reach := must(ana.LinkReach(t.Context(), link.String()))(t); (reach.Scope == chat.ScopeAnywhere) != want {
+				t.Errorf("through %s, the scope is %q", relay.NodeID(), reach.Scope)
+			}
 		}
 	})
 }

@@ -42,7 +42,7 @@ func (rp *Reporter) Internet(ctx context.Context) chat.InternetState {
 // LinkReach returns from where a link of this node works, given the peers that it names.
 func (rp *Reporter) LinkReach(ctx context.Context, peers ...invite.Peer) chat.LinkReach {
 	reach := chat.LinkReach{Internet: rp.Internet(ctx)}
-	reach.Scope = scopeOf(peers, func(d ordering.DeviceKey) bool {
+	reach.Scope = scopeOf(withoutRelay(peers, rp.host.Device), func(d ordering.DeviceKey) bool {
 		return d != rp.host.Device && rp.host.Connections.SeemsOnline(d)
 	})
 	isReached, wasTried := rp.host.Net.Outside()
@@ -55,6 +55,17 @@ func (rp *Reporter) LinkReach(ctx context.Context, peers ...invite.Peer) chat.Li
 		reach.Scope = chat.ScopeSearch
 	}
 	return reach
+}
+
+// withoutRelay returns the peers without their addresses at a relay. An address at this node's own relay works only if this node
+// can be dialled, and may be from a time when it could.
+func withoutRelay(peers []invite.Peer, relay ordering.DeviceKey) (rest []invite.Peer) {
+	isAtRelay := func(addr string) bool { return strings.Contains(addr, p2p.PeerIDOf(relay)+"/p2p-circuit") }
+	for _, p := range peers {
+		p.Addrs = slices.DeleteFunc(slices.Clone(p.Addrs), isAtRelay)
+		rest = append(rest, p)
+	}
+	return rest
 }
 
 // isAnswered reports whether the public DHT answers this node.
