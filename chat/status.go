@@ -23,7 +23,8 @@ type View struct {
 	Warnings []Warning
 
 	Internet InternetState
-	// SuggestInternet reports that the state is InternetUnasked, and that a room has been [Room.CutOff] for a while.
+	// SuggestInternet reports that the search is off, and may help a room that has been [Room.CutOff] for a while.
+	// Turning the search off again ends the suggestion until the node restarts.
 	SuggestInternet bool
 }
 

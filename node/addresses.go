@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/p2p"
+	"tertulia/storage"
 )
 
 // This file keeps the addresses of members across restarts.
@@ -18,10 +20,23 @@ import (
 func (n handler) PeerAddrs(d ordering.DeviceKey) {
 	n.host.Go(func(ctx context.Context) {
 		n.share(d)
+		n.noteNetworkOf(ctx, d) // d may have become a member since it connected
 		if err := n.saveAddrs(ctx, d); err != nil && ctx.Err() == nil {
 			n.host.Log.Warn("could not keep a peer's addresses", "peer", n.rooms.NameOf(d), "err", err)
 		}
 	})
+}
+
+// noteNetworkOf records whether a connected member is in another network.
+func (n *Node) noteNetworkOf(ctx context.Context, d ordering.DeviceKey) {
+	peers := n.host.Net.Peers()
+	i := slices.IndexFunc(peers, func(p p2p.Peer) bool { return p.Device == d })
+	if i < 0 {
+		return
+	}
+	if err := n.reporter.Elsewhere.Note(ctx, peers[i]); err != nil && ctx.Err() == nil {
+		n.host.Log.Warn("could not store in which network a peer is", "peer", n.rooms.NameOf(d), "err", err)
+	}
 }
 
 // saveAddrs stores a member's addresses, also in their signed form. Other members accept only that form, and a newcomer
@@ -55,7 +70,10 @@ func (n *Node) restoreAddrs(ctx context.Context) error {
 		id := strings.TrimPrefix(key, host.SettingSignedAddrs)
 		if kept[id] {
 			n.host.Net.RestoreSignedAddrs(envelope)
-		} else if err := n.host.Store.Put(ctx, host.SettingSignedAddrs+id, nil); err != nil {
+			continue
+		}
+		deletion := &storage.Write{Put: map[string][]byte{key: nil, host.SettingElsewhere + id: nil}}
+		if err := n.host.Store.Commit(ctx, deletion); err != nil {
 			n.host.Log.Warn("could not delete a former peer's addresses", "err", err)
 		}
 	}

@@ -192,6 +192,7 @@ func (n handler) PeerUp(d ordering.DeviceKey, hello wire.Hello) {
 	n.share(d)
 	n.emitPeerEvent(d, n.rooms.NameOf(d), chat.PeerConnected)
 	n.host.Notify(chat.Changes{Node: true})
+	n.host.Go(func(ctx context.Context) { n.noteNetworkOf(ctx, d) })
 	n.recognizer().PeerUp(d)
 	n.cache.PeerUp(d)
 	n.eraser.PeerUp()
@@ -253,7 +254,10 @@ func (n handler) PeerHears(d ordering.DeviceKey, hears []ordering.DeviceKey) {
 	}
 }
 
-func (n handler) PeerMoved(ordering.DeviceKey) { n.host.Notify(chat.Changes{Node: true}) }
+func (n handler) PeerMoved(d ordering.DeviceKey) {
+	n.host.Go(func(ctx context.Context) { n.noteNetworkOf(ctx, d) })
+	n.host.Notify(chat.Changes{Node: true})
+}
 
 func (n handler) TwinFound() {
 	n.host.Emit(chat.Event{Type: chat.EventTwin})

@@ -18,6 +18,8 @@ func (n *Node) SetInternet(ctx context.Context, on bool) error {
 	if !host.IsOwner(ctx) {
 		return errInternetOwner
 	}
+	wasOn, _ := n.host.InternetChoice()
+	n.reporter.HasDeclinedSearch.Store(!wasOn && !on)
 	return n.host.ChooseInternet(ctx, on)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/invite"
+	"tertulia/p2p"
 )
 
 // warned reports whether the status of a node warns of a kind, and of whom.
@@ -87,5 +88,33 @@ func TestLinkDoesNotWorkFromAnywhereThroughTheInvitersOwnRelay(t *testing.T) {
 				t.Errorf("through %s, the scope is %q", relay.NodeID(), reach.Scope)
 			}
 		}
+	})
+}
+
+func TestSearchThatIsOffIsSuggestedOnlyForAGroupWithMembersElsewhere(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob := all[0], all[1]
+		ana.cfg.DNSName = "ana.example" // a node with only a loopback address suggests nothing
+		wantSuggested := func(when string, want bool) {
+			time.Sleep(2 * time.Minute)
+			if v := must(ana.View(t.Context()))(t); v.SuggestInternet != want {
+				t.Errorf("%s, the search is suggested: %t", when, v.SuggestInternet)
+			}
+		}
+		ana.workAlone(func() { noError(t, ana.SetInternet(t.Context(), false)) })
+		ana.workAlone(func() {
+			wantSuggested("on one network", false)
+			farBob := p2p.Peer{Device: bob.device(), Member: true, State: p2p.Connected, Addr: "/ip4/192.0.1.2/tcp/4001"}
+			noError(t, ana.reporter.Elsewhere.Note(t.Context(), farBob))
+		})
+		ana.workAlone(func() {
+			wantSuggested("with Bob at another home", true)
+			noError(t, ana.SetInternet(t.Context(), false))
+			wantSuggested("after declining", false)
+		})
+		meetBriefly(ana, bob)
+		ana.workAlone(func() { wantSuggested("after Bob has come back", false) })
 	})
 }

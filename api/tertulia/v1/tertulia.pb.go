@@ -12044,7 +12044,7 @@ type ViewResponse struct {
 	Network string `protobuf:"bytes,11,opt,name=network,proto3" json:"network,omitempty"`
 	// The search for members in other networks: unasked, off, starting, ready, blocked or random-ports. Empty for guests.
 	Internet string `protobuf:"bytes,12,opt,name=internet,proto3" json:"internet,omitempty"`
-	// The owner has not chosen yet, and a room has been cut off from its members for a while.
+	// The search is off, and may help a room that has been cut off from its members for a while.
 	SuggestInternet bool `protobuf:"varint,13,opt,name=suggest_internet,json=suggestInternet,proto3" json:"suggest_internet,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache

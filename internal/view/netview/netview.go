@@ -322,6 +322,9 @@ func (n *State) Summary() (how, means string, tone roomtext.Tone) {
 		how, means = n.lang.Tr(roomtext.CauseHeadlines[n.kind]), n.cause
 	case n.cause != "":
 		means, tone = n.cause, roomtext.ToneWaiting
+		if online <= 1 && n.kind == chat.WarnMailboxAway {
+			means += roomtext.ElsewhereAdvice(n.lang, n.internet)
+		}
 	case n.leaderless() && !roomtext.LacksMajority(r):
 		means, tone = means+" "+n.lang.Tr(phrase.Electing), roomtext.ToneWaiting
 	case r.Waiting.Removed:

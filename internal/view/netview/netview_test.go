@@ -264,3 +264,13 @@ func TestConnectedComputerThatTakesNoPartInTheRoomIsNotOnline(t *testing.T) {
 		t.Errorf("the summary is %q", how)
 	}
 }
+
+func TestSummaryNamesTheSearchAlthoughTheSettlingComputerIsAway(t *testing.T) {
+	room := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 1}
+	away := chat.Warning{Kind: chat.WarnMailboxAway, RoomID: "a", Members: []string{"Marta"}, Member: true}
+	status := chat.Status{Internet: chat.InternetOff, Warnings: []chat.Warning{away}}
+	members := []chat.Member{{Name: "rui", Self: true}, {Name: "marta", State: chat.PeerLeft}}
+	if _, means, _ := New(locale.English, &room, &status, members, false).Summary(); !strings.HasSuffix(means, phrase.RemedyBoth) {
+		t.Errorf("the summary is %q", means)
+	}
+}

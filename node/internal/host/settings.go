@@ -65,6 +65,7 @@ const (
 	SettingMailedBy  = "mailboxes/"     // + room id + "/" + peer id: the version of that mailbox's setting applied to the room
 
 	SettingSignedAddrs = "signed_addrs/" // + peer id: the newest addresses that a member or mailbox has signed, as a libp2p envelope
+	SettingElsewhere   = "elsewhere/"    // + peer id: set if that member was in another network at its last connection
 
 	SettingInternet = "internet"  // "true" or "false" once the user has decided whether to use the public DHT
 	SettingDHTNodes = "dht_nodes" // space-separated addresses of DHT nodes that answered recently

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 )
 
@@ -16,8 +17,8 @@ const (
 	cutOffAfter     = 30 * time.Second
 )
 
-// lostContactAfter is how long a joined room must be without any other member before the search is suggested. A shorter
-// absence is normal, and no reason for a question.
+// lostContactAfter is how long a joined room must be without any other member before the search is suggested, unless members
+// are known to be in other networks. A shorter absence is normal, and no reason for a question.
 const lostContactAfter = 24 * time.Hour
 
 // cutOffs tracks the rooms that are [chat.Room.CutOff]. The zero value is ready to use.
@@ -80,25 +81,28 @@ func (c *cutOffs) hasRecent() bool {
 	return len(c.since) > len(c.overdue)
 }
 
-func (c *cutOffs) hasAny() bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return len(c.lasting) > 0
-}
-
 // CheckCutOffs looks for rooms whose members do not connect, and reports whether front ends must reload the node's
-// view. It is called periodically. Once the owner has chosen for or against the search, only joins matter.
+// view. It is called periodically. Apart from joins, a room matters only if the search may help it.
 func (rp *Reporter) CheckCutOffs(now time.Time) (changed bool) {
-	_, answered := rp.host.InternetChoice()
 	var rooms []*chat.Room
 	for _, r := range rp.rooms.All() {
 		v := r.View()
-		mayNeedSearch := !answered && v.Room.CutOff() && hasLostContact(v, rp.host.Now())
-		if v.Room.Waiting.SeeksInviter() || mayNeedSearch {
+		if v.Room.Waiting.SeeksInviter() || rp.mayNeedSearch(v) {
 			rooms = append(rooms, &v.Room)
 		}
 	}
 	return rp.cutOffs.update(now, rooms)
+}
+
+// mayNeedSearch reports whether a joined room is cut off, and the owner should be asked to turn the search on. An owner who has
+// chosen against the search is asked again only for a group with members in other networks.
+func (rp *Reporter) mayNeedSearch(v *roomview.View) bool {
+	isOn, hasAnswered := rp.host.InternetChoice()
+	if isOn || rp.HasDeclinedSearch.Load() || !v.Inside() || !v.Room.CutOff() || len(v.Online) > 0 {
+		return false
+	}
+	spansNetworks := !v.Private() && rp.Elsewhere.hasMemberOf(rp.host.Ctx, v)
+	return spansNetworks || !hasAnswered && hasLostContact(v, rp.host.Now())
 }
 
 // hasLostContact reports whether a room has had other members online, but none of them for lostContactAfter.
@@ -109,7 +113,7 @@ func hasLostContact(v *roomview.View, now time.Time) bool {
 			last = seen
 		}
 	}
-	return len(v.Online) == 0 && !last.IsZero() && now.Sub(last) >= lostContactAfter
+	return !last.IsZero() && now.Sub(last) >= lostContactAfter
 }
 
 // AwaitsTimeout reports whether a room is stalled or cut off, but not for long enough to be reported.
@@ -117,5 +121,10 @@ func (rp *Reporter) AwaitsTimeout() bool { return rp.Stalls.hasRecent() || rp.cu
 
 // SuggestsInternet returns the value of [chat.View.SuggestInternet].
 func (rp *Reporter) SuggestsInternet(ctx context.Context) bool {
-	return rp.Internet(ctx) == chat.InternetUnasked && rp.cutOffs.hasAny() && rp.hasNetwork()
+	state := rp.Internet(ctx)
+	needsSearch := func(r *replica.Room) bool {
+		v := r.View()
+		return rp.cutOffs.has(v.Room.ID) && (state == chat.InternetUnasked || rp.mayNeedSearch(v))
+	}
+	return state.IsOff() && slices.ContainsFunc(rp.rooms.All(), needsSearch) && rp.hasNetwork()
 }

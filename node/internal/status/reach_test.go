@@ -110,7 +110,7 @@ func TestRoomDisconnectionIsReportedOnlyAfterGracePeriod(t *testing.T) {
 	var c cutOffs
 	start := time.Now()
 	rooms := []*chat.Room{{ID: "joined"}, {ID: "joining", Waiting: chat.Waiting{Reason: chat.WaitAdmission}}}
-	if c.update(start, rooms) || c.hasAny() {
+	if c.update(start, rooms) || len(c.lasting) > 0 {
 		t.Error("a room is reported at once")
 	}
 	if !c.update(start.Add(joinCutOffAfter), rooms) || !c.has("joining") || c.has("joined") {
@@ -119,7 +119,7 @@ func TestRoomDisconnectionIsReportedOnlyAfterGracePeriod(t *testing.T) {
 	if !c.update(start.Add(cutOffAfter), rooms) || c.update(start.Add(time.Hour), rooms) {
 		t.Error("the joined room is not signalled exactly once")
 	}
-	if !c.update(start.Add(time.Hour), nil) || c.hasAny() {
+	if !c.update(start.Add(time.Hour), nil) || len(c.lasting) > 0 {
 		t.Error("connected rooms are still reported")
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
@@ -34,9 +35,13 @@ type Reporter struct {
 	Started   time.Time
 	UsesRelay bool // relays are configured
 
-	Stalls  Stalls
-	Outages Outages
-	cutOffs cutOffs
+	Stalls    Stalls
+	Outages   Outages
+	Elsewhere Elsewhere
+	cutOffs   cutOffs
+
+	// HasDeclinedSearch is set once the owner has chosen to leave the search off in this run, which ends the suggestions.
+	HasDeclinedSearch atomic.Bool
 }
 
 // New returns a Reporter. version is the program's version, and bootstrap means that other nodes rely on
@@ -49,7 +54,15 @@ func New(
 	version string,
 	bootstrap bool,
 ) *Reporter {
-	return &Reporter{host: h, people: p, rooms: rooms, cache: cache, version: version, bootstrap: bootstrap}
+	return &Reporter{
+		host:      h,
+		people:    p,
+		rooms:     rooms,
+		cache:     cache,
+		version:   version,
+		bootstrap: bootstrap,
+		Elsewhere: Elsewhere{host: h, cached: make(map[ordering.DeviceKey]bool)},
+	}
 }
 
 // Status returns the node's full status report. Phone users may not call it.
