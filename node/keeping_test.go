@@ -270,9 +270,9 @@ func TestKeepersMailboxIsNamedAfterItsKeeperAndItsAbsenceIsNoWarning(t *testing.
 		switchOn(cid) // it has no conversation with that mailbox yet
 		var names []string
 		for _, p := range must(cid.Status(t.Context()))(t).Peers {
-			names = append(names, p.Name)
+			names = append(names, p.Name, p.Title)
 		}
-		if !slices.Contains(names, ana.NodeID()+"-mailbox") {
+		if !slices.Contains(names, ana.NodeID()+"-mailbox") || !slices.Contains(names, "Ana's computer") {
 			t.Errorf("the peers are %q", names)
 		}
 		switchOff(cid)
@@ -280,6 +280,9 @@ func TestKeepersMailboxIsNamedAfterItsKeeperAndItsAbsenceIsNoWarning(t *testing.
 		time.Sleep(time.Hour)
 		if boxes := bob.directWith("Cid").Mailboxes; len(boxes) != 1 || boxes[0].Keeper != "Ana" {
 			t.Errorf("the mailboxes are %+v", boxes)
+		}
+		if boxes := must(bob.Mailboxes(t.Context(), bob.directWith("Cid").ID))(t); len(boxes) != 1 || boxes[0].Keeper != "Ana" {
+			t.Errorf("the listed mailboxes are %+v", boxes)
 		}
 		if _, isWarned := bob.warned(chat.WarnMailboxUnreached); isWarned {
 			t.Error("Bob is told to look for a link of the mailbox")

@@ -59,7 +59,9 @@ func (n *Node) Mailboxes(ctx context.Context, room string) ([]chat.Mailbox, erro
 	if err != nil {
 		return nil, err
 	}
-	return r.View().Room.Mailboxes, nil
+	summary := r.View().Room
+	n.nameKeepers(r.ID, &summary)
+	return summary.Mailboxes, nil
 }
 
 // RemoveMailbox implements chat.Mailboxes.

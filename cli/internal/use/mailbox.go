@@ -192,6 +192,8 @@ func (l mailboxLine) remarks() string {
 	switch full := fullWords[l.Full]; {
 	case l.Dropped:
 		return ", no longer stores the room"
+	case l.Keeper != "" && !l.Settles && !l.Votes:
+		return ", on " + l.Keeper + "'s computer" + full
 	case l.stopped != "":
 		return l.stopped + full
 	case l.Settles && l.Votes:

@@ -10,7 +10,7 @@ import (
 const (
 	searchHint = "Start the nodes on both sides with --internet, " +
 		`or turn on "Find people over the internet" in the window's settings.`
-	thirdNode    = "connect through a member whose computer stays on (tertulia rooms keep-going), a mailbox or a relay (--use-relay)."
+	thirdNode    = "connect through a third computer: another member's (tertulia rooms keep-going), a mailbox or a relay (--use-relay)."
 	detourHint   = "Switch to another network, or " + thirdNode
 	hotspotHint  = "Use a home Wi-Fi instead of a mobile hotspot, or " + thirdNode
 	reinviteHint = " To join through a mailbox or a relay, a new invite is needed."

@@ -256,7 +256,11 @@ func RoomWaiting(r *chat.Room) string {
 	var names []string
 	anyMailboxOnline := false
 	for _, b := range r.Mailboxes {
-		names = append(names, b.Name)
+		name := b.Name
+		if b.Keeper != "" {
+			name = "on " + b.Keeper + "'s computer"
+		}
+		names = append(names, name)
 		anyMailboxOnline = anyMailboxOnline || b.Online
 	}
 	text := List(r.Waiting.Members) + " has not accepted yet. "

@@ -9,7 +9,6 @@ import (
 	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/text/markup"
 	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/roster"
 )
@@ -101,7 +100,7 @@ func (s Set) showMailboxes(label string, list MailboxList) Action {
 			for _, b := range boxes {
 				line := Action{
 					ID:    b.PeerID,
-					Label: markup.VisibleLine(b.Name),
+					Label: roomtext.MailboxName(s.Lang, b),
 					Below: s.MailboxState(&v, room, b),
 					Icon:  IconMailbox,
 				}
@@ -228,7 +227,7 @@ func (s Set) ToggleSettling(room string, b chat.Mailbox) Action {
 
 // Settle lets b, which may also describe a member, settle the order of a room. It offers FieldForce as [Set.AddMailbox] does.
 func (s Set) Settle(room string, b chat.Mailbox) Action {
-	d := &Dialog{Title: s.Lang.Tr(phrase.SettleAsk, named(b.Name)), Text: s.Lang.Tr(phrase.SettleCost)}
+	d := &Dialog{Title: s.Lang.Tr(phrase.SettleAsk, named(roomtext.MailboxName(s.Lang, b))), Text: s.Lang.Tr(phrase.SettleCost)}
 	d.Submit = s.submit(phrase.Settle, func(ctx context.Context, v Values) (Result, error) {
 		o := chat.SettleOptions{Room: room, Who: b.PeerID, On: true, Force: v.Get(FieldForce) == Checked}
 		err := capability.Of(s.Node).Mailboxes.Settle(ctx, o)
@@ -247,8 +246,8 @@ func (s Set) Unsettle(room string, b chat.Mailbox) Action {
 		Label: s.Lang.Tr(phrase.SettleStop),
 		Icon:  IconBlock,
 		Dialog: &Dialog{
-			Title: s.Lang.Tr(phrase.SettleStopAsk, named(b.Name)),
-			Text:  s.Lang.Tr(phrase.SettleStopSure, named(b.Name)),
+			Title: s.Lang.Tr(phrase.SettleStopAsk, named(roomtext.MailboxName(s.Lang, b))),
+			Text:  s.Lang.Tr(phrase.SettleStopSure, named(roomtext.MailboxName(s.Lang, b))),
 			Submit: s.submit(phrase.SettleStop, effect(func(ctx context.Context) error {
 				return capability.Of(s.Node).Mailboxes.Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID})
 			})),
@@ -263,7 +262,7 @@ func (s Set) removeMailbox(room string, b chat.Mailbox) Action {
 		Icon:   IconTrash,
 		Danger: true,
 		Dialog: s.confirm(
-			s.Lang.Tr(phrase.MailboxRemove, named(b.Name)), s.Lang.Tr(phrase.MailboxRemoveSure), phrase.Remove,
+			s.Lang.Tr(phrase.MailboxRemove, named(roomtext.MailboxName(s.Lang, b))), s.Lang.Tr(phrase.MailboxRemoveSure), phrase.Remove,
 			func(ctx context.Context) error {
 				return capability.Of(s.Node).Mailboxes.RemoveMailbox(ctx, room, b.PeerID)
 			},

@@ -86,7 +86,7 @@ func New(lang locale.Language, room *chat.Room, status *chat.Status, members []c
 		n.Members = append(n.Members, n.member(&members[i], elsewhere))
 	}
 	for _, b := range room.Mailboxes {
-		m := n.member(&chat.Member{Name: b.Name, Title: b.Name, PeerID: b.PeerID}, elsewhere)
+		m := n.member(&chat.Member{Name: b.Name, Title: roomtext.MailboxName(lang, b), PeerID: b.PeerID}, elsewhere)
 		m.mailbox, m.state = true, chat.PeerLeft
 		if b.Online {
 			m.state = chat.PeerConnected
@@ -340,7 +340,10 @@ func (n *State) Summary() (how, means string, tone roomtext.Tone) {
 		}
 		means += " " + n.lang.Plural(until, count, locale.Args{"Names": names})
 	}
-	if n.needsMailbox {
+	switch {
+	case n.needsMailbox && r.KeptHere:
+		means += " " + n.lang.Tr(phrase.KeeperUnsettled)
+	case n.needsMailbox:
 		means += " " + n.lang.Tr(phrase.MailboxNeeded)
 	}
 	return how, means, tone

@@ -274,3 +274,10 @@ func TestSummaryNamesTheSearchAlthoughTheSettlingComputerIsAway(t *testing.T) {
 		t.Errorf("the summary is %q", means)
 	}
 }
+
+func TestKeepersMailboxIsShownAsItsComputer(t *testing.T) {
+	room := chat.Room{Kind: chat.Direct, Mailboxes: []chat.Mailbox{{Name: "pc-mailbox~7k3qv2mx", Keeper: "Marta"}}}
+	if title := New(locale.English, &room, &chat.Status{}, nil, false).Members[0].Title; title != "Marta’s computer" {
+		t.Errorf("the title is %q", title)
+	}
+}

@@ -19,7 +19,7 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 		return ""
 	}
 	if w.Barrier != "" {
-		return outOfReachText(lang, w)
+		return outOfReachText(lang, w, false) // w is about a room that is being joined
 	}
 	text := causeTexts[w.Kind]
 	switch {

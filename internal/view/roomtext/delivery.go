@@ -114,11 +114,19 @@ func DeliveryText(lang locale.Language, r *chat.Room) string {
 	return lang.Tr(text, locale.Args{"Name": markup.VisibleLine(r.Name)})
 }
 
+// MailboxName returns the name under which a mailbox is shown. A keeper's mailbox is named after the keeper's computer.
+func MailboxName(lang locale.Language, b chat.Mailbox) string {
+	if b.Keeper != "" {
+		return lang.Tr(phrase.KeeperComputer, locale.Args{"Name": markup.VisibleLine(b.Keeper)})
+	}
+	return markup.VisibleLine(b.Name)
+}
+
 // mailboxFailureText returns the banner for messages that wait because every mailbox of r is full or offline. r must
 // have a mailbox.
 func mailboxFailureText(lang locale.Language, r *chat.Room) string {
 	if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
-		return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[i].Name)})
+		return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": MailboxName(lang, r.Mailboxes[i])})
 	}
 	if keeper := r.Mailboxes[0].Keeper; keeper != "" {
 		return lang.Tr(phrase.KeeperAway, locale.Args{"Name": markup.VisibleLine(keeper)})

@@ -72,10 +72,13 @@ func ElsewhereAdvice(lang locale.Language, state chat.InternetState) string {
 	return ""
 }
 
-// outOfReachText says who is out of reach, why, and what helps.
-func outOfReachText(lang locale.Language, w chat.Warning) string {
+// outOfReachText says who is out of reach, why, and what helps. isKeeper says that this computer keeps the room going.
+func outOfReachText(lang locale.Language, w chat.Warning, isKeeper bool) string {
 	detour := phrase.RemedyNewInvite
-	if len(w.Members) > 0 {
+	switch {
+	case isKeeper:
+		detour = phrase.RemedyAtKeeper
+	case len(w.Members) > 0:
 		detour = phrase.RemedyDetour
 	}
 	who := WhoIsOutOfReach(lang, w) + " "
@@ -130,7 +133,7 @@ func outOfReachBanner(lang locale.Language, v *chat.View, r *chat.Room) string {
 	if i < 0 {
 		return ""
 	}
-	return outOfReachText(lang, v.Warnings[i])
+	return outOfReachText(lang, v.Warnings[i], r.KeptHere)
 }
 
 // sentences translates phrases, and joins them with spaces.

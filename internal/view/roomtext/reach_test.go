@@ -57,3 +57,14 @@ func TestOutOfReachTextPointsToInternetPromptNotSettings(t *testing.T) {
 		}
 	}
 }
+
+func TestKeeperIsNotAdvisedToUseAKeeper(t *testing.T) {
+	room := chat.Room{ID: "a", State: chat.Joined, KeptHere: true}
+	for _, w := range []chat.Warning{{Kind: chat.WarnGuestOutOfReach}, {Kind: chat.WarnOutOfReach, Members: []string{"Rui"}}} {
+		w.Barrier, w.Affects = chat.BarrierRouters, []string{"a"}
+		banner, _ := RoomTexts(locale.English, &chat.View{Warnings: []chat.Warning{w}}, &room)
+		if banner == "" || strings.Contains(banner, phrase.KeepGoing) {
+			t.Errorf("%s: %q", w.Kind, banner)
+		}
+	}
+}

@@ -226,6 +226,9 @@ func (rp *Reporter) PeerList() []chat.Peer {
 			Near:    p.Near,
 			Relayed: p.Relayed,
 		}
+		if keeper, isKeepers := rp.rooms.KeeperOf(p.Device); isKeepers {
+			c.Title = keeper.Title + "'s computer"
+		}
 		if slices.ContainsFunc(peers, func(o p2p.Peer) bool { return o.Member && o.Device == p.Via }) {
 			c.Via = rp.rooms.TitleOf(p.Via)
 		}

@@ -17,7 +17,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/text/markup"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/internal/view/roomtext"
@@ -106,7 +105,7 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 	for _, b := range boxes {
 		words := kit.CardWords{
 			Icon:  theme.IconNameStorage,
-			Title: markup.VisibleLine(b.Name),
+			Title: roomtext.MailboxName(kit.Lang(), b),
 			Below: d.Actions().MailboxState(d.view(), room, b),
 		}
 		if b.Online {
