@@ -83,4 +83,6 @@ func (r *Room) CutOff() bool {
 }
 
 // SeeksInviter reports whether a room is being joined, and no member has answered yet.
-func (w Waiting) SeeksInviter() bool { return w.Reason == WaitAdmission || w.Reason == WaitInviters }
+func (w Waiting) SeeksInviter() bool {
+	return w.Reason == WaitAdmission || w.Reason == WaitInviters && !w.Removed
+}

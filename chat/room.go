@@ -48,6 +48,9 @@ type Room struct {
 	LoneAdmin bool
 	// OnlyCopy reports that this computer is the only one in a group. Phones and mailboxes cannot replace it.
 	OnlyCopy bool
+	// LeaveReturns reports that no other person is known to have followed to this successor. Leaving it then only takes back the user's
+	// choice, and the messages in it reach nobody.
+	LeaveReturns bool
 	// KeptHere reports that this computer is a keeper of the group; see KeepOptions.
 	KeptHere bool
 	// UndeliveredFiles counts the files of the last 30 days that were sent from this node, also by

@@ -72,6 +72,7 @@ func (r *Room) Equal(o *Room) bool {
 		r.Admin == o.Admin &&
 		r.LoneAdmin == o.LoneAdmin &&
 		r.OnlyCopy == o.OnlyCopy &&
+		r.LeaveReturns == o.LeaveReturns &&
 		r.KeptHere == o.KeptHere &&
 		slices.Equal(r.Rules, o.Rules) &&
 		slices.Equal(r.Newcomers, o.Newcomers) &&

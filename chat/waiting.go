@@ -17,6 +17,8 @@ type Waiting struct {
 	// With WaitBlocked, it means that the blocked person has also left or refused the conversation.
 	// With WaitOver, it means that the other person's only computer in the conversation is one that a group has left behind.
 	// With WaitRemoved, it means that the user's lost computer has removed this one.
+	// With WaitInviters, it means that the invite came from a device that the user has since unlinked.
+	// With WaitFollower, it means that the offer has been withdrawn.
 	Removed bool
 	// Former, with WaitReturn, lists former members whose votes are missing. Members may have taken over these votes. If
 	// they have not, their return makes nothing final.

@@ -78,7 +78,8 @@ func (n *Node) ContinueRoom(ctx context.Context, o chat.ContinueOptions) (chat.R
 	if _, err := n.Send(ctx, chat.Draft{Room: old.ID.String(), Username: name, Text: notice + "\n" + link}); err != nil {
 		old.Log.Warn("could not announce the successor to members with earlier versions", "err", err)
 	}
-	if _, err := n.link(ctx, old, successor); err != nil {
+	offer.Text = offer.Sign(n.host.Key, old.ID)
+	if _, err := n.link(ctx, old, successor, &offer); err != nil {
 		return chat.Room{}, err
 	}
 	if err := n.copyRoll(ctx, old.ID.String(), created.ID); err != nil { // the roll ignores a finder's changes only now

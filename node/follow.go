@@ -75,15 +75,16 @@ func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Of
 	if err := n.devices.Rejoined(ctx, offer.Successor); err != nil {
 		return chat.Room{}, err
 	}
-	return n.link(ctx, old, n.rooms.Room(offer.Successor))
+	return n.link(ctx, old, n.rooms.Room(offer.Successor), offer)
 }
 
 // followAgain repeats the user's choice of a successor, which a restored backup has forgotten. It does not wait for the result.
-func (n *Node) followAgain(old *replica.Room, successor ordering.RoomID) {
+func (n *Node) followAgain(old *replica.Room, offer *roomview.Offer) {
 	n.host.Go(func(ctx context.Context) {
-		offer := old.View().OfferOf(successor, ordering.DeviceKey{})
+		successor := offer.Successor
 		isRemembered := n.rooms.Room(successor) != nil || n.host.HasDeleted(ctx, successor) || n.devices.HasLeft(successor)
-		if offer == nil || isRemembered || old.View().IsContinued() {
+		isJoiningAnother := old.View().IsContinued() && !isInside(n.rooms.Newest(old)) // following would end that
+		if isRemembered || isJoiningAnother {
 			return
 		}
 		if _, err := n.follow(ctx, old, offer); err != nil && ctx.Err() == nil {
@@ -134,7 +135,7 @@ func (n *Node) offerBehind(link string) (*replica.Room, *roomview.Offer) {
 }
 
 // link makes successor stand for old on this node, with the same local settings, and returns its summary.
-func (n *Node) link(ctx context.Context, old, successor *replica.Room) (chat.Room, error) {
+func (n *Node) link(ctx context.Context, old, successor *replica.Room, offer *roomview.Offer) (chat.Room, error) {
 	settings := old.View().Room.Settings
 	settings.Nearby, settings.NearbyUntil = false, 0
 	for _, r := range []*replica.Room{old, successor} {
@@ -142,7 +143,7 @@ func (n *Node) link(ctx context.Context, old, successor *replica.Room) (chat.Roo
 			return chat.Room{}, err
 		}
 	}
-	if err := old.SetFollowed(ctx, successor.ID, true); err != nil {
+	if err := old.Follow(ctx, offer); err != nil {
 		return chat.Room{}, err
 	}
 	return n.history.RoomOf(ctx, successor)
@@ -217,8 +218,10 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 	unanswered := []chat.WaitReason{chat.WaitAdmission, chat.WaitInviters, chat.WaitMember}
 	isFollowing := len(predecessors) > 0 && !predecessors[0].View().IsLeft()
 	if isFollowing && room.State == chat.Joining && slices.Contains(unanswered, room.Waiting.Reason) {
-		room.Waiting = chat.Waiting{Reason: chat.WaitFollower}
+		offer := predecessors[0].View().OfferOf(id, ordering.DeviceKey{})
+		room.Waiting = chat.Waiting{Reason: chat.WaitFollower, Removed: offer != nil && offer.IsWithdrawn}
 	}
+	room.LeaveReturns = isFollowing && host.IsOwner(ctx) && n.isAloneIn(r.View())
 }
 
 // awaitsConnectedMember reports whether a member of a successor is connected, and has not followed yet. A member who has

@@ -364,13 +364,13 @@ func RoomWords(r chat.Room) string {
 		text += "  " + Escape(outsiderWords(r.Outsiders))
 	}
 	if len(r.Offers) > 0 {
-		text += "  " + Escape(offerWords(&r))
+		text += "  " + Escape(OfferWords(&r))
 	}
 	return text
 }
 
-// offerWords describes the open offers to continue a room, and how to follow one. It returns "" if there are none.
-func offerWords(r *chat.Room) string {
+// OfferWords describes the open offers to continue a room, and how to follow one. It returns "" if there are none.
+func OfferWords(r *chat.Room) string {
 	var offers []string
 	for i := range r.Offers {
 		offers = append(offers, words.Offer(&r.Offers[i]))

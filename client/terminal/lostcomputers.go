@@ -13,7 +13,7 @@ func lostComputerWarnings(ctx context.Context, node *client.Client, id string) (
 	view, _ := node.View(ctx)
 	for i := range view.Rooms {
 		if room := &view.Rooms[i]; room.ID == id && len(room.Offers) > 0 {
-			warnings = append(warnings, offerWords(room))
+			warnings = append(warnings, OfferWords(room))
 		}
 	}
 	for _, w := range view.Warnings {

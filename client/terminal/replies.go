@@ -37,7 +37,7 @@ func (p *Printer) reply(to string, room chat.Room, r reply) {
 }
 
 func (p *Printer) replyHistory(room chat.Room, page chat.Page, readers []chat.Reader) {
-	total := page.Total
+	total := room.EarlierTotal + page.Total
 	if !page.Older && !page.Newer { // Total also counts the messages that have disappeared
 		total = uint64(len(page.Messages))
 	}

@@ -2590,7 +2590,9 @@ type RoomInfo struct {
 	// This computer is the only one in a group. Phones and mailboxes cannot replace it.
 	OnlyCopy bool `protobuf:"varint,47,opt,name=only_copy,json=onlyCopy,proto3" json:"only_copy,omitempty"`
 	// This computer is a keeper of the group; see KeepGoing.
-	KeptHere      bool `protobuf:"varint,48,opt,name=kept_here,json=keptHere,proto3" json:"kept_here,omitempty"`
+	KeptHere bool `protobuf:"varint,48,opt,name=kept_here,json=keptHere,proto3" json:"kept_here,omitempty"`
+	// No other person is known to have followed to this successor. Leaving it only takes back the choice, and its messages reach nobody.
+	LeaveReturns  bool `protobuf:"varint,49,opt,name=leave_returns,json=leaveReturns,proto3" json:"leave_returns,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2957,6 +2959,13 @@ func (x *RoomInfo) GetOnlyCopy() bool {
 func (x *RoomInfo) GetKeptHere() bool {
 	if x != nil {
 		return x.KeptHere
+	}
+	return false
+}
+
+func (x *RoomInfo) GetLeaveReturns() bool {
+	if x != nil {
+		return x.LeaveReturns
 	}
 	return false
 }
@@ -17913,7 +17922,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"unfollowed\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\x82\r\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\xa7\r\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -17966,7 +17975,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rearlier_total\x18- \x01(\x04R\fearlierTotal\x12\x1c\n" +
 	"\tsuccessor\x18. \x01(\tR\tsuccessor\x12\x1b\n" +
 	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\x12\x1b\n" +
-	"\tkept_here\x180 \x01(\bR\bkeptHere\"\xa0\x02\n" +
+	"\tkept_here\x180 \x01(\bR\bkeptHere\x12#\n" +
+	"\rleave_returns\x181 \x01(\bR\fleaveReturns\"\xa0\x02\n" +
 	"\x05Offer\x12\x1c\n" +
 	"\tsuccessor\x18\x01 \x01(\tR\tsuccessor\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\tR\x02by\x12\x19\n" +

@@ -380,7 +380,7 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 	}
 	firewall := "A firewall may also be blocking the connection. " +
 		"Open these ports in this computer's firewall: " + ports + ", and 5353/udp (mDNS)."
-	asking := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitInviters })
+	asking := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitInviters && !r.Waiting.Removed })
 	if asking >= 0 && !reach.NamesCause(s.Warnings) {
 		x.problem("joining", fmt.Sprintf("None of the members in the invite to %s can be reached.", rooms[asking].Name),
 			"Check that their nodes are running. On another network, both sides need --internet. "+firewall)

@@ -28,7 +28,8 @@ so export it first if you need it. Its data stays on the disk unless you add --d
 
 In a terminal, the command asks first if you are the only administrator, if phones are
 connected through this node, if the room is a request for a direct conversation that has not
-arrived, or if a block holds back something that you sent. In a script, it never asks.`,
+arrived, if a block holds back something that you sent, or if leaving withdraws your offer to
+continue a room. In a script, it never asks.`,
 	}
 	cmd.Flags().BoolVar(&erase, "delete", false, "also delete the room's messages and files from this node")
 	cmd.Flags().BoolVar(&sure, "yes", false, "do not ask for confirmation in a terminal")
@@ -44,6 +45,9 @@ arrived, or if a block holds back something that you sent. In a script, it never
 		}
 		// Never prompt in scripts, which expect success.
 		asks := !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err)
+		if was.LeaveReturns {
+			return returnFromSuccessor(ctx, env, c, &was, asks, erase)
+		}
 		lastAdmin := was.Admin && chat.IsLastAdmin(members)
 		servesPhones := roomtext.MayWrite(&was) && roster.ServesPhones(&was, members)
 		if servesPhones {
@@ -88,14 +92,40 @@ arrived, or if a block holds back something that you sent. In a script, it never
 		if !erase || was.State == chat.Archived {
 			return nil
 		}
-		err = c.DeleteRoom(ctx, room, false)
-		if postponed, ok := errors.AsType[*chat.Error](err); ok && postponed.Code == chat.CodeConflict {
-			env.Tell(postponed.Message, postponed.Hint)
-			return nil
-		}
-		return err
+		return deleteLeft(ctx, env, c, room)
 	})
 	return cmd
+}
+
+// deleteLeft deletes a room that was left. A postponed deletion is no error.
+func deleteLeft(ctx context.Context, env command.Env, c *client.Client, room string) error {
+	err := c.DeleteRoom(ctx, room, false)
+	if postponed, ok := errors.AsType[*chat.Error](err); ok && postponed.Code == chat.CodeConflict {
+		env.Tell(postponed.Message, postponed.Hint)
+		return nil
+	}
+	return err
+}
+
+// returnFromSuccessor leaves a room that has [chat.Room.LeaveReturns]. If asks is set, it asks first unless the room is still being joined.
+func returnFromSuccessor(ctx context.Context, env command.Env, c *client.Client, successor *chat.Room, asks, erase bool) error {
+	if successor.State == chat.Joined {
+		env.Tell(fmt.Sprintf("Nobody else is known to have followed to the new %s, so leaving it withdraws an offer of yours.", successor.Name),
+			"What you have written in it is lost: it reaches nobody, and is not moved to the earlier room.")
+		if asks {
+			if err := confirmLeaving(ctx, env); err != nil {
+				return err
+			}
+		}
+	}
+	if err := c.LeaveRoom(ctx, successor.ID); err != nil {
+		return err
+	}
+	env.Tell("You are back in the room that you had before, with all of its computers.", "")
+	if !erase {
+		return nil
+	}
+	return deleteLeft(ctx, env, c, successor.ID)
 }
 
 // warnUndelivered warns if the room has a message or file that has reached no other node.

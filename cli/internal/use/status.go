@@ -329,8 +329,10 @@ func isListedAsAway(peers []chat.Peer, peerID string) bool {
 // them removed this device.
 func statusWords(s chat.Status, rooms []chat.Room) string {
 	waiting, mailboxes := make(map[string]chat.Waiting), make(map[string][]mailboxLine)
+	offers := make(map[string]string)
 	for _, r := range rooms {
 		waiting[r.ID] = r.Waiting
+		offers[r.ID] = terminal.OfferWords(&r)
 		if r.Waiting.Reason != chat.WaitRemoved {
 			mailboxes[r.ID] = markDropped(mailboxLines(&r, r.Mailboxes...), s.Warnings, nil)
 		}
@@ -363,6 +365,9 @@ func statusWords(s chat.Status, rooms []chat.Room) string {
 	}
 	for _, r := range s.Rooms {
 		roomWords(say, r, waiting[r.ID])
+		if offers[r.ID] != "" {
+			say("    %s", offers[r.ID])
+		}
 		for _, b := range mailboxes[r.ID] {
 			if isListedAsAway(s.Peers, b.PeerID) {
 				b.Online = false

@@ -49,10 +49,11 @@ const (
 	MissedMembers     = "The offer to continue this conversation did not know {{.Names}}, who had joined the earlier one. If they belong here, send them an invite."
 	LostMailbox       = "The lost computer has removed the mailbox {{.Names}} from the earlier conversation, so it may not store this one. Add it again with its link. Members who have yet to follow get the offer only from a member who has."
 	LeftOutGuests     = "The offer to continue this conversation also leaves out {{.Names}}, who joined through the lost computer after its loss. If you are sure that a computer belongs to one of you, send its owner an invite."
-	LeaveReturns      = "If nobody else has followed to it yet, you return to the earlier conversation instead, and an offer of yours is withdrawn."
+	LeaveReturns      = "Nobody else is known to have followed yet. You return to the conversation that you had before, with all of its computers, and an offer of yours is withdrawn. What you have written since is lost, so copy what you need first."
 	LeaveFollowing    = "You stop following, and return to the earlier conversation."
 
 	InviteSuccessor = "New members can read the messages since the conversation was continued, and on a phone also the earlier ones."
+	WaitWithdrawn   = "The offer has been withdrawn. Unless another member has followed it, leave this conversation to return to the earlier one."
 	WaitFollower    = "You can write here as soon as your computer meets somebody who has already followed to the new conversation. To return to the earlier one instead, leave this conversation."
 	CardEarlier     = "This was still open when the conversation was continued, and can no longer be used."
 	ExportParts     = "The earlier parts of the conversation have signatures of their own, and are in files beside this one."

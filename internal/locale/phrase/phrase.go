@@ -414,6 +414,7 @@ const (
 	WaitNoAdmin    = "An admin has to let you in, and none can be reached now: {{.Names}}. You can write here as soon as somebody does."
 	WaitDeclined   = "An admin did not let you in. If they change their mind before your invite is revoked, you join automatically. To ask again, you need a new invite."
 	WaitMoment     = "You can write here in a moment."
+	WaitUnlinked   = "This conversation came from a computer that you have removed, and no member who knows its invite can be reached. Ask a member for a new invite."
 	WaitLinked     = "This conversation comes from your other computer, {{.Names}}. Joining continues when that computer, or a member that it has met since, can be reached."
 	WaitRecorded   = "Your request was received, and may still need an admin’s approval. Nobody from this conversation has answered just now. You get the answer when Tertulia is open here and at a member who has it. If the computer that received it is gone, ask for a new invite."
 	WaitInviters   = "Nobody from this conversation can be reached yet. Keep Tertulia open: it asks to join whenever a member can be reached, unless the invite expires before a member has your request."
@@ -622,6 +623,7 @@ const (
 	Restore      = "Restore a backup"
 	RestoreWhy   = "Get your conversations back from a backup file."
 	RestoreDo    = "Restore"
+	RestoreLater = "Members who were removed after the backup count as members until you meet one who knows of that. Ask for an invite to each group that you have joined since, and block again whoever you have blocked since."
 	RestoreAbout = "This restores all conversations in the backup. Afterwards, do not use the installation of Tertulia that the backup came from."
 
 	Export      = "Export history"

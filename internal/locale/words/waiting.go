@@ -54,6 +54,10 @@ func Waiting(room string, w chat.Waiting) string {
 		return "You no longer exchange messages with the others, because " + List(w.Members) +
 			" let you in and lost the right to do so before they learned of you. Ask one of them for a new invite."
 	case chat.WaitFollower:
+		if w.Removed {
+			return "The offer has been withdrawn. Unless another member has followed it, " +
+				"leave this room (tertulia rooms leave) to return to the earlier one."
+		}
 		return "Nobody who is in the new room can be reached." + joiningContinues + "somebody who has followed can. " +
 			"Leaving this room (tertulia rooms leave) returns you to the earlier one."
 	case chat.WaitHistory:
@@ -142,6 +146,10 @@ func joinPending(w chat.Waiting) string {
 	case chat.WaitAdmission:
 		return "Asking a member to let this computer in."
 	case chat.WaitInviters:
+		if w.Removed {
+			return "This room came from a computer that you have removed, and no member who knows its invite can be reached. " +
+				"Ask a member for a new invite."
+		}
 		if len(w.Members) > 0 {
 			return "This room comes from your other computer, " + List(w.Members) + "." +
 				joiningContinues + "that computer, or a member that it has met since, can be reached."

@@ -34,20 +34,19 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 	switch {
 	case r.State == chat.Archived:
 		return lang.Tr(phrase.DeleteArchiveSure, room)
-	case len(r.Continues) > 0 && r.State == chat.Joining:
+	case r.LeaveReturns && r.State == chat.Joining:
 		return lang.Tr(phrase.LeaveFollowing)
+	case r.LeaveReturns:
+		return lang.Tr(phrase.LeaveReturns)
 	case words.IsHeldByBlock(r):
 		held := lang.Tr(phrase.LeaveBlocked, locale.Args{"Name": markup.VisibleLine(r.Name)})
 		return lang.Tr(phrase.RemoveRoomSure, room) + " " + held
 	case !MayWrite(r):
 		return lang.Tr(phrase.RemoveRoomSure, room)
-	case len(chat.ByPerson(members)) == 1 && r.Kind != chat.Direct && len(r.Continues) == 0:
+	case len(chat.ByPerson(members)) == 1 && r.Kind != chat.Direct:
 		return lang.Tr(phrase.LeaveLast, room)
 	}
 	text := lang.Tr(phrase.LeaveSure, room)
-	if len(r.Continues) > 0 {
-		text += " " + lang.Tr(phrase.LeaveReturns)
-	}
 	if hasOtherOwnDevice(members) {
 		text += " " + lang.Tr(phrase.LeaveDevices)
 	}
@@ -132,6 +131,10 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 		text = phrase.OverAfterTheft
 	case words.IsHeldByBlock(r):
 		text = phrase.WaitUnblocking
+	case r.Waiting.Reason == chat.WaitInviters && r.Waiting.Removed:
+		text = phrase.WaitUnlinked
+	case r.Waiting.Reason == chat.WaitFollower && r.Waiting.Removed:
+		text = phrase.WaitWithdrawn
 	case awaitsLinkedDevice(r):
 		text = phrase.WaitLinked
 	case r.Waiting.Recorded:

@@ -110,13 +110,19 @@ func (ds *Devices) Removed() bool {
 			return r.View().RemovedByConsent() && ds.Has(r.View().Remover)
 		})
 	}
-	isUnlinked := func(v *roomview.View) bool { return v.Room.Waiting.Unlinked }
-	// The removal reaches the other rooms only when their members are online. A group that has no other device of the person
-	// may have been joined afterwards.
-	mayBeNewer := func(v *roomview.View) bool {
-		return v.Inside() && !v.Private() && len(v.DevicesWith(ds.host.Device)) <= 1
+	isUnlinked, unlinkedMS := false, int64(0)
+	for _, r := range ds.rooms.All() {
+		if v := r.View(); v.Room.Waiting.Unlinked {
+			isUnlinked = true
+			unlinkedMS = max(unlinkedMS, v.UnlinkedAtMS[ds.host.Device], v.ShownRemovalMS)
+		}
 	}
-	return ds.countRooms(isUnlinked) > 0 && ds.countRooms(mayBeNewer) == 0
+	// The removal reaches the other rooms only when their members are online.
+	isNewer := func(v *roomview.View) bool {
+		isOnlyDevice := len(v.DevicesWith(ds.host.Device)) <= 1
+		return v.Inside() && !v.Private() && isOnlyDevice && v.AdmittedAtMS[ds.host.Device] >= unlinkedMS
+	}
+	return isUnlinked && ds.countRooms(isNewer) == 0
 }
 
 func (ds *Devices) countRooms(counts func(*roomview.View) bool) (rooms int) {

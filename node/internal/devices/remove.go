@@ -89,10 +89,11 @@ func (ds *Devices) tellUnlinked(d ordering.DeviceKey) {
 	})
 }
 
-// RefreshClosedRooms republishes the rooms that have removed this device. The reason that they give depends on the book and on other rooms.
+// RefreshClosedRooms republishes the rooms that have removed this device, or have yet to admit it.
+// The reason that they give depends on the book and on other rooms.
 func (ds *Devices) RefreshClosedRooms(ctx context.Context) {
 	for _, r := range ds.rooms.All() {
-		if !r.View().Removed {
+		if v := r.View(); !v.Removed && v.Room.State != chat.Joining {
 			continue
 		}
 		if err := r.Refresh(ctx); err != nil && ctx.Err() == nil {

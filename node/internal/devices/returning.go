@@ -104,7 +104,7 @@ func (ds *Devices) HasReturnedElsewhere(ctx context.Context, r *replica.Room) bo
 // has admitted this device. It never blocks.
 func (ds *Devices) NoteAdmission(from ordering.DeviceKey, run ordering.Run) {
 	e := run.First()
-	if e.Kind != ordering.KindAdmit || !ds.IsReturn(e) {
+	if e.Kind != ordering.KindAdmit || !ds.IsReturn(e) && !ds.isLastAdmission(from, e) {
 		return
 	}
 	if admitted, _ := e.Includes(); admitted != ds.host.Device {
@@ -121,6 +121,19 @@ func (ds *Devices) NoteAdmission(from ordering.DeviceKey, run ordering.Run) {
 			ds.host.Log.Warn("could not return to a room with a linked device", "err", err)
 		}
 	})
+}
+
+// isLastAdmission reports whether a device that the person has since unlinked wrote an Admit entry before that, in a room that this
+// device lacks. A finder could backdate the entry, so it must come from another member of one of the person's groups.
+func (ds *Devices) isLastAdmission(from ordering.DeviceKey, admit *ordering.Entry) bool {
+	b := ds.Book()
+	isLaterRemoval := func(d devicebook.Device) bool {
+		return d.Key == admit.Origin.Device && admit.WallMS < d.Since.UnixMilli()
+	}
+	isMissing := ds.rooms.Room(admit.Room) == nil && !ds.HasLeft(admit.Room)
+	hasSender := func(r *replica.Room) bool { return r.View().Member[from] && !r.View().Bars(from) }
+	isFromMember := !b.WasRemoved(from) && slices.ContainsFunc(ds.groups(), hasSender)
+	return isMissing && isFromMember && slices.ContainsFunc(b.Removed(), isLaterRemoval)
 }
 
 func (ds *Devices) followAdmission(ctx context.Context, member ordering.DeviceKey, admit *ordering.Entry) error {

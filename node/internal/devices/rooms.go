@@ -32,6 +32,9 @@ func (ds *Devices) expelRemoved(ctx context.Context) (errs error) {
 		}
 		for _, r := range rooms {
 			removal := r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Expel, Device: gone.Key, Consent: consent})
+			if unlinkedMS := gone.Since.UnixMilli(); r.View().AdmittedAtMS[gone.Key] < unlinkedMS {
+				removal.WallMS = min(unlinkedMS, ds.host.Now().UnixMilli()) // the device's later lines may be a finder's
+			}
 			errs = errors.Join(errs, r.WriteAndWait(ctx, removal), r.Refresh(ctx))
 		}
 	}

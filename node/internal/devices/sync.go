@@ -138,7 +138,7 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 func (ds *Devices) recordGroups(b devicebook.Book, now time.Time) {
 	for _, r := range ds.rooms.All() {
 		if v := r.View(); isStaying(v) && !v.Private() {
-			joined := time.UnixMilli(min(v.MemberSinceMS, now.UnixMilli()))
+			joined := time.UnixMilli(min(v.AdmittedAtMS[ds.host.Device], now.UnixMilli()))
 			b.Set(people.ChoiceOf(people.ChoiceRoom, r.ID), people.Chosen, joined)
 		}
 	}

@@ -39,7 +39,8 @@ func (ds *Conversations) RememberMembers(ctx context.Context, v *roomview.View) 
 	unlinked := ds.rooms.UnlinkedDevices()
 	for _, m := range v.Members {
 		owner, isKnown := v.Authors.Owner(m.Device)
-		if isKnown && !m.Removed && unlinked[m.Device] == 0 {
+		_, isUnlinked := unlinked[m.Device]
+		if isKnown && !m.Removed && !isUnlinked {
 			group.Devices = append(group.Devices, ownershipDigest(m.Device, owner.Person))
 		}
 	}

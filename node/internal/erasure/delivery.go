@@ -55,6 +55,14 @@ func (t *roomTimers) others() (list []ordering.DeviceKey) {
 			list = append(list, d)
 		}
 	}
+	if t.view.Legacy != nil { // a member whom a finder has removed still fetches from the followers
+		for _, m := range t.view.Legacy.Members {
+			isCutOff := !m.Former && t.view.Former(m.Device) && !t.view.WasLeftBehind(m.Device)
+			if isCutOff && m.Device != t.x.host.Device {
+				list = append(list, m.Device)
+			}
+		}
+	}
 	if t.view.Private() && t.view.HasAudience() && !slices.ContainsFunc(list, t.isOtherPerson) {
 		list = append(list, ordering.DeviceKey{})
 	}

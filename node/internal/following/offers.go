@@ -6,6 +6,7 @@ import (
 
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
 )
@@ -81,7 +82,7 @@ func ServeOffer(
 	rooms *registry.Registry,
 	d ordering.DeviceKey,
 	req wire.MailRequest,
-	followAgain func(old *replica.Room, successor ordering.RoomID),
+	followAgain func(old *replica.Room, offer *roomview.Offer),
 ) wire.MailReply {
 	r := rooms.Room(req.Room)
 	if r == nil || rooms.Host.Mailbox {
@@ -90,7 +91,7 @@ func ServeOffer(
 	if v := r.View(); v.Private() || v.IsLeft() {
 		return wire.MailReply{}
 	}
-	onFollowedBefore := func(successor ordering.RoomID) { followAgain(r, successor) }
+	onFollowedBefore := func(offer *roomview.Offer) { followAgain(r, offer) }
 	if err := r.TakePassedOffer(ctx, d, req.Data, onFollowedBefore); err != nil && ctx.Err() == nil {
 		r.Log.Warn("could not store an offer to continue the room", "err", err)
 	}

@@ -106,7 +106,7 @@ func (f *Follower) repeatRemovals(ctx context.Context, old, successor *replica.R
 		isDue, err := isRemovalDue(ctx, old, successor, offer, m)
 		if err == nil && isDue {
 			f.removed[attempt] = true
-			err = successor.Expel(ctx, d, now.TitleOf(d))
+			err = successor.RepeatRemoval(ctx, d, now.ComputerOf(d))
 		}
 		errs = errors.Join(errs, err)
 	}

@@ -6,15 +6,13 @@ import (
 	"tertulia/ordering"
 )
 
-// Unlinking is the reason why a device no longer counts as its owner's.
-type Unlinking int
-
-// The values of Unlinking. The zero value means that the device counts.
-const (
-	RemovedByOwner Unlinking = iota + 1
-	// Stolen means that the device has unlinked its owner's other device, and that a group has gone on with that one instead.
-	Stolen
-)
+// Unlinking says since when a device no longer counts as its owner's. The zero value means that the device counts.
+type Unlinking struct {
+	SinceMS int64 // in Unix milliseconds
+	// IsStolen means that the device has unlinked its owner's other device, and that a group has gone on with that one instead.
+	// Otherwise its owner has removed it.
+	IsStolen bool
+}
 
 // Unlinked is the set of devices that no longer count as their owners', according to any of the node's rooms. The zero value is
 // empty. It is safe for concurrent use.
@@ -33,15 +31,15 @@ func (u *Unlinked) IsVictim() bool { return u != nil && u.isVictim.Load() }
 func (u *Unlinked) Set(devices map[ordering.DeviceKey]Unlinking) { u.devices.Store(&devices) }
 
 // Has reports whether d is in the set, which may be nil.
-func (u *Unlinked) Has(d ordering.DeviceKey) bool { return u.Of(d) != 0 }
+func (u *Unlinked) Has(d ordering.DeviceKey) bool { return u.Of(d) != Unlinking{} }
 
-// Of returns why d is in the set, which may be nil.
+// Of returns since when d is in the set, which may be nil.
 func (u *Unlinked) Of(d ordering.DeviceKey) Unlinking {
 	if u == nil {
-		return 0
+		return Unlinking{}
 	}
 	if devices := u.devices.Load(); devices != nil {
 		return (*devices)[d]
 	}
-	return 0
+	return Unlinking{}
 }

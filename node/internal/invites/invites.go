@@ -74,7 +74,7 @@ func (r Manager) wasLinkedWhileLost(d ordering.DeviceKey) bool {
 	lostMS, wasLost := r.Siblings.LostSinceMS(v)
 	return wasLost && !v.Member[d] && slices.ContainsFunc(r.People.Linked.Book().Linked(), func(linked devicebook.Device) bool {
 		linkedMS := linked.Since.UnixMilli()
-		return linked.Key == d && lostMS < linkedMS && linkedMS < v.MemberSinceMS
+		return linked.Key == d && lostMS < linkedMS && linkedMS < v.AdmittedAtMS[r.Host.Device]
 	})
 }
 

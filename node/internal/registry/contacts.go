@@ -10,7 +10,6 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
-	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -142,7 +141,7 @@ func (g *Registry) FormerMemberCalled(ctx context.Context, person string) (found
 
 // OwnerOf returns the owner of a device, if some room lists that person there under the given name.
 func (g *Registry) OwnerOf(d ordering.DeviceKey, name string) (storage.Author, bool) {
-	if g.UnlinkedDevices()[d] != 0 { // it may be stolen
+	if _, isUnlinked := g.UnlinkedDevices()[d]; isUnlinked { // it may be stolen
 		return storage.Author{}, false
 	}
 	for _, r := range g.All() {
@@ -182,7 +181,8 @@ func (g *Registry) LastDevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]st
 	for _, r := range g.All() {
 		v := r.View()
 		for _, m := range v.Members {
-			isExcluded := v.Private() || m.Removed || unlinked[m.Device] != 0
+			_, isUnlinked := unlinked[m.Device]
+			isExcluded := v.Private() || m.Removed || isUnlinked
 			if !isExcluded && v.Authors.IsOwnDevice(m.Device, p) {
 				homes[m.Device], _ = v.Authors.NameOf(m.Device, p)
 			}
@@ -194,7 +194,7 @@ func (g *Registry) LastDevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]st
 // NameOnDevice returns the name that p has used on d in any room, even if an administrator has removed d since. It returns "" if d
 // is not known as p's, or p has unlinked d.
 func (g *Registry) NameOnDevice(d ordering.DeviceKey, p ordering.PersonKey) string {
-	if g.UnlinkedDevices()[d] != 0 {
+	if _, isUnlinked := g.UnlinkedDevices()[d]; isUnlinked {
 		return ""
 	}
 	for _, r := range g.All() {
@@ -210,7 +210,7 @@ func (g *Registry) NameOnDevice(d ordering.DeviceKey, p ordering.PersonKey) stri
 // of v on another device. d still has the person's key, and would pass for that member.
 func (g *Registry) IsUnlinkedFromMember(v *roomview.View, d ordering.DeviceKey) bool {
 	_, isUnlinkedHere := v.UnlinkedAtMS[d] // possibly by a thief
-	isFoundAgain := v.Former(d) && v.Unlinked.Of(d) == host.Stolen
+	isFoundAgain := v.Former(d) && v.Unlinked.Of(d).IsStolen
 	if !v.Unlinked.Has(d) || isUnlinkedHere || isFoundAgain { // an administrator decides on the return of those
 		return false
 	}

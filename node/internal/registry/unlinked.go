@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"cmp"
 	"slices"
 
 	"tertulia/node/internal/host"
@@ -14,10 +15,9 @@ import (
 func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]host.Unlinking {
 	unlinked := make(map[ordering.DeviceKey]host.Unlinking)
 	for _, r := range g.All() {
-		for _, m := range r.View().Members {
-			if m.Unlinked {
-				unlinked[m.Device] = host.RemovedByOwner
-			}
+		for d, atMS := range r.View().UnlinkedAtMS {
+			atMS = max(atMS, 1) // a wrong clock must not yield the zero value
+			unlinked[d] = host.Unlinking{SinceMS: min(atMS, cmp.Or(unlinked[d].SinceMS, atMS))}
 		}
 	}
 	for _, r := range g.All() {
@@ -25,9 +25,9 @@ func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]host.Unlinking {
 		for _, victim := range g.unlinkedByThief(old) {
 			delete(unlinked, victim)
 			owner, _ := old.Authors.Owner(victim)
-			for d := range old.LeftBehind {
+			for d, lostMS := range old.LeftBehind {
 				if old.HasLeftBehind(d) && old.Authors.IsOwnDevice(d, owner.Person) {
-					unlinked[d] = host.Stolen
+					unlinked[d] = host.Unlinking{SinceMS: lostMS, IsStolen: true}
 				}
 			}
 		}

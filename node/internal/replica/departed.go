@@ -121,6 +121,17 @@ func (ks *keys) withholds(id ordering.KeyID, d ordering.DeviceKey) bool {
 	return hasLeft && first >= 0 && ks.Grants[first].At.TS > leftAt
 }
 
+// admissionDates returns the value of [roomview.View.AdmittedAtMS].
+func admissionDates(g *dag.Graph, members []dag.Member) map[ordering.DeviceKey]int64 {
+	dates := make(map[ordering.DeviceKey]int64)
+	for _, m := range members {
+		if !m.Former {
+			dates[m.Device], _ = g.MemberSince(m.Device)
+		}
+	}
+	return dates
+}
+
 // removers returns the value of [roomview.View.Removers].
 func removers(g *dag.Graph, members []dag.Member) map[ordering.DeviceKey]ordering.DeviceKey {
 	authors := make(map[ordering.DeviceKey]ordering.DeviceKey)

@@ -67,6 +67,7 @@ func (ls *lines) loadOffers(ctx context.Context) error {
 		case o.WallMS > newestMS[o.By]:
 			offers = append(slices.DeleteFunc(offers, isOlder), o)
 		case isFollowed(&o):
+			o.IsWithdrawn = true
 			offers = append(offers, o)
 		}
 	}
@@ -106,6 +107,15 @@ func (ls *lines) setFollowed(followed []ordering.RoomID) {
 
 // SetFollowed records whether the user follows the room to a successor.
 func (r *Room) SetFollowed(ctx context.Context, successor ordering.RoomID, follows bool) error {
+	return r.setFollowed(ctx, successor, follows, r.View().OfferOf(successor, ordering.DeviceKey{}))
+}
+
+// Follow is like SetFollowed for an offer, which the room need not have.
+func (r *Room) Follow(ctx context.Context, o *roomview.Offer) error {
+	return r.setFollowed(ctx, o.Successor, true, o)
+}
+
+func (r *Room) setFollowed(ctx context.Context, successor ordering.RoomID, follows bool, o *roomview.Offer) error {
 	return r.calls.do(ctx, func() error {
 		isSuccessor := func(id ordering.RoomID) bool { return id == successor }
 		followed := slices.DeleteFunc(slices.Clone(r.lines.followed), isSuccessor)
@@ -118,7 +128,7 @@ func (r *Room) SetFollowed(ctx context.Context, successor ordering.RoomID, follo
 		}
 		// The copy keeps the lost devices barred if the author withdraws or replaces the offer.
 		var copied []byte
-		if o := r.View().OfferOf(successor, ordering.DeviceKey{}); follows && o != nil {
+		if follows && o != nil {
 			copied = slices.Concat(o.Via[:], o.By[:], []byte(o.Text))
 		}
 		put := map[string][]byte{r.lines.followedKey(): stored, r.lines.passedOffersPrefix() + "to/" + successor.String(): copied}

@@ -77,8 +77,9 @@ func (ls *lines) passedOffers(ctx context.Context) (offers []roomview.Offer, err
 // TakePassedOffer stores the offer in the data of an OfferCall by follower, unless the room has that offer or a later one by
 // its author. If only its introduction shows that the follower is a member, the room first fetches its entries in the background.
 //
-// If the call proves that this device has written in the successor, onFollowedBefore is called with that room's id afterwards.
-func (r *Room) TakePassedOffer(ctx context.Context, follower ordering.DeviceKey, data []byte, onFollowedBefore func(ordering.RoomID)) error {
+// If the call proves that this device has written in the successor, onFollowedBefore is called with the offer afterwards, even
+// if that is not stored.
+func (r *Room) TakePassedOffer(ctx context.Context, follower ordering.DeviceKey, data []byte, onFollowedBefore func(*roomview.Offer)) error {
 	runs, offer := splitOfferCall(data)
 	stored := slices.Concat(follower[:], offer)
 	o, ok := parsePassedOffer(stored, r.ID)
@@ -91,9 +92,13 @@ func (r *Room) TakePassedOffer(ctx context.Context, follower ordering.DeviceKey,
 		return err
 	}
 	store := func(ctx context.Context) error {
-		err := r.storePassedOffer(ctx, &o, introduction, stored)
+		isFromFollower, err := ask(ctx, r.calls, func() bool { return r.mayPassOn(&o, o.Via) || r.isIntroduced(&o, introduction) })
+		if !isFromFollower {
+			return err
+		}
+		err = r.storePassedOffer(ctx, &o, stored)
 		if err == nil && hasFollowed {
-			onFollowedBefore(o.Successor)
+			onFollowedBefore(&o)
 		}
 		return err
 	}
@@ -122,11 +127,10 @@ func (r *Room) withoutOwnRunIn(successor ordering.RoomID, runs []ordering.Run) (
 	return runs[:len(runs)-1], true
 }
 
-func (r *Room) storePassedOffer(ctx context.Context, o *roomview.Offer, introduction []ordering.Run, stored []byte) error {
+func (r *Room) storePassedOffer(ctx context.Context, o *roomview.Offer, stored []byte) error {
 	return r.calls.do(ctx, func() error {
 		isKnown := func(other roomview.Offer) bool { return other.By == o.By && other.WallMS >= o.WallMS }
-		isFromFollower := r.mayPassOn(o, o.Via) || r.isIntroduced(o, introduction)
-		if slices.ContainsFunc(r.View().Offers, isKnown) || !isFromFollower {
+		if slices.ContainsFunc(r.View().Offers, isKnown) {
 			return nil
 		}
 		if err := r.Host.Store.Put(ctx, r.lines.passedOffersPrefix()+hex.EncodeToString(o.Via[:]), stored); err != nil {

@@ -19,8 +19,17 @@ import (
 // Expel removes a device from the room and waits until the removal is durable and View shows it. Even the creator
 // writes a Decision, because a Remove entry would void messages that other members have already shown (H6).
 func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title string) error {
+	return r.expel(ctx, clientid.None, device, title)
+}
+
+// RepeatRemoval is like Expel, for a device that was removed from the room that this one continues.
+func (r *Room) RepeatRemoval(ctx context.Context, device ordering.DeviceKey, title string) error {
+	return r.expel(ctx, clientid.Repeated, device, title)
+}
+
+func (r *Room) expel(ctx context.Context, purpose clientid.Purpose, device ordering.DeviceKey, title string) error {
 	decision := ordering.Decision{Deed: ordering.Expel, Device: device, Name: title}
-	removal, err := r.AdminEntryFor(ctx, clientid.None, decision)
+	removal, err := r.AdminEntryFor(ctx, purpose, decision)
 	if err != nil {
 		return err
 	}

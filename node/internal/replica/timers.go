@@ -90,10 +90,11 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 	joins := ls.state.meta.State == string(chat.Joining) || g.EverWent(ls.Host.Device)
 	isFromEarlierMembership := joins && e.TS < g.AdmittedAt(ls.Host.Device)
 	isFromThisDevice := e.Origin.Device == ls.Host.Device
+	isOlder := joins && g.Predates(e.ID(), ls.Host.Device) || g.SeemsOlder(e.ID(), e.WallMS, ls.Host.Device)
 	switch {
 	case e.Origin == ls.state.self:
 		x.Stage = storage.StageWaiting
-	case joins && g.Predates(e.ID(), ls.Host.Device), g.SeemsOlder(e.ID(), e.WallMS, ls.Host.Device):
+	case isOlder && !ls.isCutOff():
 		x.Stage = storage.StageWithheld
 		x.Predates = true
 		x.SinceMS = now.TimeOf(written)
@@ -106,6 +107,10 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 	}
 	return x
 }
+
+// isCutOff reports whether this device is removed, and has followed the room to a successor. It gets entries only if a finder has
+// removed it, and is then no newcomer to them.
+func (ls *lines) isCutOff() bool { return len(ls.followed) > 0 && ls.state.isRemoved() }
 
 // predates reports whether a message may be from before this device's admission. The causal order cannot tell if the
 // admitting member had been away, so the clocks decide then.

@@ -318,6 +318,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Departures = vs.departures(v)
 	v.UnlinkedAtMS = unlinkingDates(g, v.Members)
 	v.RemovedAtMS = removalDates(g, v.Members)
+	v.AdmittedAtMS = admissionDates(g, v.Members)
 	v.Removers = removers(g, v.Members)
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()
@@ -329,7 +330,6 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Reinstated = g.Reinstated()
 	v.RemovedAgain = g.RemovedAgain()
 	v.AdmittedInVain = g.AdmittedInVain()
-	v.MemberSinceMS, _ = g.MemberSince(vs.Host.Device)
 	v.RemovalIDs = g.RemovalIDs()
 	v.RepeatedUnlinkings = g.RepeatedUnlinkings()
 	v.Missed = vs.missedDevices(v)
@@ -377,6 +377,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Departures = old.Departures
 	v.UnlinkedAtMS = old.UnlinkedAtMS
 	v.RemovedAtMS = old.RemovedAtMS
+	v.AdmittedAtMS = old.AdmittedAtMS
 	v.Removers = old.Removers
 	v.Founder = old.Founder
 	v.Room.Phones = old.Room.Phones
@@ -385,7 +386,6 @@ func copyMembers(v, old *roomview.View) {
 	v.Reinstated = old.Reinstated
 	v.RemovedAgain = old.RemovedAgain
 	v.AdmittedInVain = old.AdmittedInVain
-	v.MemberSinceMS = old.MemberSinceMS
 	v.RemovalIDs = old.RemovalIDs
 	v.RepeatedUnlinkings = old.RepeatedUnlinkings
 	v.Missed = old.Missed
@@ -497,7 +497,7 @@ func (vs *views) fillSummary(v *roomview.View) {
 	}
 	if v.Room.State == chat.Joining {
 		if v.Room.Waiting.Reason == chat.WaitInviters {
-			v.Room.Waiting.Members = vs.linkedInviter(v)
+			v.Room.Waiting.Members, v.Room.Waiting.Removed = vs.linkedInviter(v)
 		}
 		v.Room.Progress = chat.Progress{Have: v.Entries, Want: v.Meta.Target.Count()}
 		if p := &v.Room.Progress; p.Want > 0 { // members go on writing during the download
@@ -506,13 +506,18 @@ func (vs *views) fillSummary(v *roomview.View) {
 	}
 }
 
-// linkedInviter returns the name of the linked device whose invite the room is being joined with, or nil.
-func (vs *views) linkedInviter(v *roomview.View) []string {
+// linkedInviter returns the name of the linked device whose invite the room is being joined with, or nil. isUnlinked
+// means that the user has removed that device since.
+func (vs *views) linkedInviter(v *roomview.View) (name []string, isUnlinked bool) {
 	l, _ := invite.Parse(v.Meta.Invite, time.Time{}) // the link was checked before it was stored
-	if len(l.Peers) == 0 || !vs.People.Linked.Has(l.Peers[0].Device) {
-		return nil
+	if len(l.Peers) == 0 {
+		return nil, false
 	}
-	return []string{naming.Shown(vs.People.Linked.Book().NameOf(l.Peers[0].Device), "?")}
+	inviter, book := l.Peers[0].Device, vs.People.Linked.Book()
+	if !vs.People.Linked.Has(inviter) {
+		return nil, book.WasRemoved(inviter)
+	}
+	return []string{naming.Shown(book.NameOf(inviter), "?")}, false
 }
 
 // receivedFrom returns the position of our first message whose delivery status differs between old and now,

@@ -25,6 +25,8 @@ type Offer struct {
 	Via     ordering.DeviceKey // the follower that has passed the offer on, or zero if the room has its line
 	Text    string             // the signed text
 	Arrival uint64             // the line's storage.Row.Arrival; 0 if a follower has passed the offer on
+
+	IsWithdrawn bool // the room has a later offer line by the author, and the user keeps this offer because they have followed it
 }
 
 // Sign returns the text of the line that makes the offer in a room. The text has a signature of its own, so that a follower
@@ -260,10 +262,13 @@ func (v *View) includedSibling(d ordering.DeviceKey, o *Offer) *ordering.DeviceK
 	return &siblings[i]
 }
 
-// replacesIncluded reports whether d's owner has given up a device that an offer includes, and the offer does not leave d behind. That
+// replacesIncluded reports whether d's owner has given up an included device after an offer, and the offer does not leave d behind. That
 // device has usually brought d along first.
 func (v *View) replacesIncluded(d ordering.DeviceKey, o *Offer) bool {
-	isIncluded := func(sibling ordering.DeviceKey) bool { return slices.Contains(o.Kept, sibling) }
+	isIncluded := func(sibling ordering.DeviceKey) bool {
+		unlinkedMS, isUnlinked := v.UnlinkedAtMS[sibling]
+		return slices.Contains(o.Kept, sibling) && (!isUnlinked || unlinkedMS > o.WallMS)
+	}
 	isLost := func(sibling ordering.DeviceKey) bool { return slices.Contains(o.Without, sibling) }
 	return slices.ContainsFunc(v.GivenUpDevicesWith(d), isIncluded) && !isLost(d) && !slices.ContainsFunc(v.DevicesWith(d), isLost)
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/storage"
@@ -93,9 +92,14 @@ func (v *View) RefusesToAdmit(d ordering.DeviceKey) bool {
 }
 
 // isUnlinkedElsewhere reports whether the removal of the member d by its owner has yet to reach this room. A device that
-// is in a group without its owner's other devices may have joined afterwards, and is not affected.
+// has joined a group afterwards, without its owner's other devices, is not affected.
 func (v *View) isUnlinkedElsewhere(d ordering.DeviceKey) bool {
-	return v.Unlinked.Has(d) && v.Member[d] && (v.Private() || len(v.DevicesWith(d)) > 1)
+	if !v.Unlinked.Has(d) || !v.Member[d] {
+		return false
+	}
+	unlinking := v.Unlinked.Of(d)
+	hadJoined := !unlinking.IsStolen && v.AdmittedAtMS[d] < unlinking.SinceMS
+	return v.Private() || hadJoined || len(v.DevicesWith(d)) > 1
 }
 
 // Over reports whether the other person has left a direct conversation, or refused it. One of that person's devices
@@ -118,16 +122,16 @@ func (v *View) Over() bool {
 		}
 		hasGone = hasGone || m.Former
 		hasLeft = hasLeft || m.Former && !m.Removed
-		isStolen := v.Unlinked.Of(m.Device) == host.Stolen
+		isStolen := v.Unlinked.Of(m.Device).IsStolen
 		stays = stays || !m.Former && !v.HasDeparted(m.Device) && !isStolen
 	}
 	isRefused := hasLeft && v.Pair.Began && !v.Authors.Joined(v.Pair.Other)
 	return hasGone && !stays || isRefused
 }
 
-// hasStolenMember reports whether one of the members is a device in the state host.Stolen.
+// hasStolenMember reports whether one of the members is stolen, as in host.Unlinking.
 func (v *View) hasStolenMember() bool {
-	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return !m.Former && v.Unlinked.Of(m.Device) == host.Stolen })
+	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return !m.Former && v.Unlinked.Of(m.Device).IsStolen })
 }
 
 // LacksOtherPerson reports whether the room is a direct conversation without any device of the other person.

@@ -115,8 +115,6 @@ type View struct {
 	RepeatedUnlinkings []ordering.EntryID
 	// AdmittedInVain is the result of dag.Graph.AdmittedInVain.
 	AdmittedInVain map[ordering.DeviceKey]uint64
-	// MemberSinceMS is the result of dag.Graph.MemberSince for this device.
-	MemberSinceMS int64
 	// Uninvited has the members that came in through a device after that device's removal, and need a new invite. The
 	// value is the removed device.
 	Uninvited map[ordering.DeviceKey]ordering.DeviceKey
@@ -139,6 +137,8 @@ type View struct {
 	// UnlinkedAtMS has the former members that their owners have removed, with the date of that removal.
 	UnlinkedAtMS map[ordering.DeviceKey]int64
 	RemovedAtMS  map[ordering.DeviceKey]int64 // the same for the devices that an administrator has removed
+	// AdmittedAtMS has the result of dag.Graph.MemberSince for each member.
+	AdmittedAtMS map[ordering.DeviceKey]int64
 	// Removers has the author of the removal of each removed device.
 	Removers map[ordering.DeviceKey]ordering.DeviceKey
 	// LeftBehind has the devices that those successors leave behind, their guests, and ExcludedLater. What a device has dated

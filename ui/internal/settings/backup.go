@@ -85,7 +85,7 @@ func (d *Dialogs) AskRestore() {
 	secret = kit.NewSecretField(kit.Tr(phrase.Passphrase), submit)
 	file = kit.NewFileField(d.Win, "", secret.Focus)
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.Restore), kit.Tr(phrase.Cancel), kit.Tr(phrase.RestoreDo),
-		kit.Column(6, kit.Small(kit.Tr(phrase.RestoreAbout)), file.Root, secret.Root), submit)
+		kit.Column(6, kit.Small(kit.Tr(phrase.RestoreAbout)), kit.Small(kit.Tr(phrase.RestoreLater)), file.Root, secret.Root), submit)
 	file.Remark.OnSize, secret.Remark.OnSize = s.Fit, s.Fit
 	s.First = file.Entry
 	s.Show()
