@@ -63,6 +63,7 @@ func (r *Room) Equal(o *Room) bool {
 		r.Waiting.Unlinked == o.Waiting.Unlinked &&
 		r.Waiting.Restored == o.Waiting.Restored &&
 		r.Waiting.Recorded == o.Waiting.Recorded &&
+		r.Waiting.Together == o.Waiting.Together &&
 		r.Waiting.Unfollowed == o.Waiting.Unfollowed &&
 		r.Waiting.Removed == o.Waiting.Removed &&
 		slices.Equal(r.Waiting.Members, o.Waiting.Members) &&

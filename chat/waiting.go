@@ -28,6 +28,8 @@ type Waiting struct {
 	Recorded bool
 	// Unfollowed, with WaitNobody in a successor, means that a member is online, but has yet to follow the offer.
 	Unfollowed bool
+	// Together, with WaitReturn, means that a restored computer has no vote until the other voters are online at the same time.
+	Together bool
 }
 
 // WaitReason says what is wrong.

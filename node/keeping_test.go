@@ -482,3 +482,44 @@ func TestKeeperDoesNotCountItsOwnMailboxAsAPeer(t *testing.T) {
 		}
 	})
 }
+
+func TestKeeperDeliversWhatWaitsAfterARemovalAlthoughTheSenderLearnsOfItFirst(t *testing.T) {
+	t.Parallel()
+	for name, isSenderRemoved := range map[string]bool{"sender": true, "recipient": false} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				ana, bob, cid := familyWithKeeper(t)
+				direct := talksThroughKeeper(t, bob, cid)
+				bob.leavesDirectMessage("Cid", "goodbye")
+				if isSenderRemoved {
+					ana.expel(bob)
+				} else {
+					ana.expel(cid)
+				}
+				bob.workAlone(func() { time.Sleep(time.Minute) })
+				switchOn(cid)
+				cid.untilDirect(direct, "", "hello", "goodbye")
+			})
+		})
+	}
+}
+
+func TestVisitorsOfARestoredKeeperAreToldToBeOnlineTogether(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob := all[0], all[1]
+		time.Sleep(time.Minute)
+		saved := ana.backup()
+		switchOff(all...)
+		ana.restore(saved)
+		switchOn(ana, bob)
+		bob.host.Net.Meet(ana.Addrs())
+		bob.tell("hello")
+		time.Sleep(meetingTime)
+		if w := bob.state(lobby).Waiting; w.Reason != chat.WaitReturn || !w.Together {
+			t.Errorf("Bob waits for %+v", w)
+		}
+	})
+}

@@ -728,6 +728,7 @@ func waiting(w chat.Waiting) *pb.Waiting {
 		Removed:    w.Removed,
 		Former:     w.Former,
 		Unfollowed: w.Unfollowed,
+		Together:   w.Together,
 	}
 }
 
@@ -744,6 +745,7 @@ func chatWaiting(w *pb.Waiting) chat.Waiting {
 		Removed:    w.GetRemoved(),
 		Former:     w.GetFormer(),
 		Unfollowed: w.GetUnfollowed(),
+		Together:   w.GetTogether(),
 	}
 }
 

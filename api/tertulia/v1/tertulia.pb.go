@@ -2336,7 +2336,9 @@ type Waiting struct {
 	// For reason `inviters`: a member or a mailbox has stored the request to join, which then outlives the invite.
 	Recorded bool `protobuf:"varint,10,opt,name=recorded,proto3" json:"recorded,omitempty"`
 	// For reason `nobody`, in a room that continues another: a member is online, but has yet to follow the offer.
-	Unfollowed    bool `protobuf:"varint,11,opt,name=unfollowed,proto3" json:"unfollowed,omitempty"`
+	Unfollowed bool `protobuf:"varint,11,opt,name=unfollowed,proto3" json:"unfollowed,omitempty"`
+	// For reason `return`: a restored computer has no vote until the other voters are online at the same time.
+	Together      bool `protobuf:"varint,12,opt,name=together,proto3" json:"together,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2444,6 +2446,13 @@ func (x *Waiting) GetRecorded() bool {
 func (x *Waiting) GetUnfollowed() bool {
 	if x != nil {
 		return x.Unfollowed
+	}
+	return false
+}
+
+func (x *Waiting) GetTogether() bool {
+	if x != nil {
+		return x.Together
 	}
 	return false
 }
@@ -17904,7 +17913,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05phone\x18\b \x01(\bR\x05phone\x12\x14\n" +
 	"\x05moved\x18\t \x01(\bR\x05moved\x12\x16\n" +
 	"\x06lapsed\x18\n" +
-	" \x01(\bR\x06lapsed\"\xa3\x02\n" +
+	" \x01(\bR\x06lapsed\"\xbf\x02\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +
@@ -17919,7 +17928,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	" \x01(\bR\brecorded\x12\x1e\n" +
 	"\n" +
 	"unfollowed\x18\v \x01(\bR\n" +
-	"unfollowed\"2\n" +
+	"unfollowed\x12\x1a\n" +
+	"\btogether\x18\f \x01(\bR\btogether\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
 	"\x04want\x18\x02 \x01(\x04R\x04want\"\xa7\r\n" +

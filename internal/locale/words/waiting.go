@@ -88,6 +88,9 @@ func waitingForReturn(room string, w chat.Waiting) string {
 	if len(w.Former) > 0 {
 		return PassedVotes(w.Former, w.Members)
 	}
+	if w.Together {
+		return AwaitedVoters(w.Members, w.Enough) + " A restored computer has no vote until the other voters are online at the same time."
+	}
 	return AwaitedVoters(w.Members, w.Enough)
 }
 

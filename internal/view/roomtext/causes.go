@@ -29,6 +29,8 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 		text = phrase.StalledHere
 	case len(w.Members) == 0 && text == phrase.OldVoter:
 		text = phrase.OldVoterHere
+	case w.Member && text == phrase.MailboxRestored:
+		text = phrase.SettlerRestored
 	case w.OnlyFiles && text == phrase.MailboxFull:
 		text = phrase.MailboxFullFiles
 	}

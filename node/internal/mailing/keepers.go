@@ -84,12 +84,16 @@ func (o *round) followKeepers(ctx context.Context, r *replica.Room) {
 	}
 }
 
+// drainingAfterRemoval limits the time for which a mailbox lets a removed person follow the keeper's address.
+const drainingAfterRemoval = 7 * host.Day
+
 // isDraining reports whether a keeper's mailbox must stay in a direct conversation for now, although one of the two people is no
-// longer in the keeper's group. The mailbox stays at least until this device is connected to it. Unless one of the two was
-// removed from that group, the mailbox also stays until the other person has this device's messages.
+// longer in the keeper's group. The mailbox stays until this device has reached it, and the other person has this device's messages.
+// After a removal from that group, it stays only in an accepted conversation, and only for drainingAfterRemoval.
 func (o *round) isDraining(ctx context.Context, r *replica.Room, mailbox ordering.DeviceKey) bool {
 	keeper, isRunning := o.client.rooms.KeeperOf(mailbox)
-	if !isRunning {
+	_, hasDroppedRoom := o.client.host.Connections.Unaware(r.ID)[mailbox]
+	if !isRunning || hasDroppedRoom {
 		return false
 	}
 	v := r.View()
@@ -97,13 +101,10 @@ func (o *round) isDraining(ctx context.Context, r *replica.Room, mailbox orderin
 		return true
 	}
 	for _, group := range keeper.Groups {
-		if group.Removed { // the other person takes no request from a removed member
+		removedMS, isRemoved := removalOfEither(group, v)
+		isAccepted := v.Authors.Joined(v.Pair.Other) // a request between a member and a removed person is refused
+		if isRemoved && (!isAccepted || o.client.host.Since(time.UnixMilli(removedMS)) > drainingAfterRemoval) {
 			return false
-		}
-		for d := range v.Member {
-			if !v.Ours(d) && group.Expelled(d) { // the mailbox would let that person follow the keeper
-				return false
-			}
 		}
 	}
 	newest, _, _, err := o.client.host.Store.Page(ctx, r.ID, storage.Query{Limit: chat.MaxPage})
@@ -111,6 +112,19 @@ func (o *round) isDraining(ctx context.Context, r *replica.Room, mailbox orderin
 	return err != nil || slices.ContainsFunc(newest, func(line storage.Row) bool {
 		return line.Kind.Said() && line.ID.Origin.Device == v.Origin.Device && line.ID.Seq > delivered[line.ID.Origin]
 	})
+}
+
+// removalOfEither returns when one of the two people of a direct conversation was removed from a group, in Unix milliseconds.
+func removalOfEither(group, direct *roomview.View) (wallMS int64, isRemoved bool) {
+	if group.Removed {
+		return max(group.RemovedAtMS[group.Origin.Device], group.ShownRemovalMS), true
+	}
+	for d := range direct.Member {
+		if !direct.Ours(d) && group.Expelled(d) {
+			return group.RemovedAtMS[d], true
+		}
+	}
+	return 0, false
 }
 
 func mailedByKey(r *replica.Room, mailbox ordering.DeviceKey) string {

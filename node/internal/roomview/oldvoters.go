@@ -162,7 +162,8 @@ func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting
 		}
 	}
 	if len(remaining) >= cmp.Or(enough, len(away)) {
-		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(remaining), Enough: enough}
+		hasOldVoter := slices.ContainsFunc(v.Order.Voters, v.isOldInstance)
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(remaining), Enough: enough, Together: hasOldVoter}
 	}
 	if silent := v.possibleSuccessors(); len(silent) > 0 {
 		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(silent), Former: v.TitlesOfAwaited(former)}
