@@ -194,6 +194,33 @@ func TestKnocksDoNotGoThroughAMemberWhoWouldReportTheReturn(t *testing.T) {
 	})
 }
 
+func TestMemberIsFoundAtItsReturnedRelayWithoutBudgetForFullDials(t *testing.T) {
+	onLAN(t, func(t *testing.T, network lan) {
+		a, _ := network.start(1)
+		for a.redials.Begin(time.Now()).Dial(time.Now(), 100*quicCost) { // other searches have used up the budget
+		}
+		member, relayID := deviceOfSeed(2), PeerIDOf(deviceOfSeed(3))
+		a.Remember(member, []string{lanAddr(3) + "/p2p/" + relayID + "/p2p-circuit/p2p/" + PeerIDOf(member)})
+		a.keeps([]ordering.DeviceKey{member})
+		time.Sleep(2 * time.Minute)
+
+		start(t, 3, func(cfg *Config) {
+			cfg.Listen, cfg.NoDHT, cfg.Bootstrap = []string{"/ip4/127.0.0.1/tcp/0"}, true, true
+			cfg.Sockets = listeningAt{&computer{Host: network.NewHost()}, "169.254.0.3:4001"}
+		})
+		b, _ := network.start(2)
+		b.Meet([]string{lanAddr(3) + "/p2p/" + relayID})
+		time.Sleep(time.Second)
+		if err := b.reservations.reserve(t.Context(), idOf(deviceOfSeed(3))); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Minute)
+		if !a.isConnectedWith(2) {
+			t.Error("no connection a minute after the relay's return")
+		}
+	})
+}
+
 func TestDHTDoesNotDialAbsentMembers(t *testing.T) {
 	onLAN(t, func(t *testing.T, network lan) {
 		network.hasDHT = true

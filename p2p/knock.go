@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/peerstore"
 	"github.com/libp2p/go-libp2p/core/transport"
 	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 	ma "github.com/multiformats/go-multiaddr"
@@ -69,10 +70,32 @@ func (b *base) knock(ctx context.Context, id peer.ID, rtt time.Duration, s *sear
 				try(a, knockTimeout(s.knocks, rtt), knockHandshake)
 			}
 		}
+		firstReply := knockTimeout(s.knocks, rtt)
+		for _, relay := range r.relays {
+			knocks.Go(func() {
+				if err := b.reconnectRelay(ctx, relay, firstReply); err != nil {
+					b.log.Debug("a relay answers, but does not connect", "peer", relay.ID, "err", err)
+				}
+			})
+		}
 		s.knocks++
 	}
 	knocks.Wait()
 	return answered.Load() || hasConn(b.host, id)
+}
+
+// reconnectRelay knocks at a relay, and connects to it if it answers. Knocks go through a relay only while it is
+// connected, and the budget may allow no full dial for hours. A relay that does not answer is no error.
+func (b *base) reconnectRelay(ctx context.Context, relay peer.AddrInfo, firstReply time.Duration) error {
+	ctx, cancel := context.WithTimeout(ctx, knockHandshake)
+	defer cancel()
+	for _, a := range b.resolveTCP(ctx, relay.Addrs[0]) {
+		if b.answersAt(ctx, relay.ID, a, firstReply) {
+			b.host.Peerstore().AddAddr(relay.ID, a, peerstore.TempAddrTTL)
+			return b.connectOnce(ctx, relay.ID)
+		}
+	}
+	return nil
 }
 
 // resolveTCP replaces the DNS name of a TCP address by IP addresses. Other transports resolve names themselves.

@@ -9,6 +9,7 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
+	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/linklocal"
 	"tertulia/p2p/internal/netaddr"
 )
@@ -30,6 +31,8 @@ type routes struct {
 	local    []ma.Multiaddr // on a subnet of this machine
 	cheap    []ma.Multiaddr // the remote addresses that a knock tries
 	costly   []ma.Multiaddr // the remote addresses that only a full dial tries
+	// relays has the TCP addresses of the peer's relays to which this node has no connection. A knock tries these too.
+	relays []peer.AddrInfo
 }
 
 func (b *base) routesTo(id peer.ID) (r routes) {
@@ -47,7 +50,17 @@ func (b *base) routesTo(id peer.ID) (r routes) {
 			r.costly = append(r.costly, a)
 		}
 	}
+	r.relays = b.relaysToKnockAt(r.costly)
 	return r
+}
+
+// relaysToKnockAt returns the relays that addrs name with a TCP address, one address in each element. It leaves out
+// members, which have searches of their own.
+func (b *base) relaysToKnockAt(addrs []ma.Multiaddr) []peer.AddrInfo {
+	return slices.DeleteFunc(discovery.Relays([]peer.AddrInfo{{Addrs: addrs}}), func(relay peer.AddrInfo) bool {
+		isMember := b.host.ConnManager().IsProtected(relay.ID, discovery.MemberTag)
+		return isMember || !slices.ContainsFunc(relay.Addrs, netaddr.IsTCP)
+	})
 }
 
 // isThroughMember reports whether a was added by [connManager.prepareRelays]. Only such an address has no host.
@@ -119,7 +132,11 @@ func (r routes) knockCost(rtt time.Duration) (bytes int) {
 	for i := range patientEvery {
 		syns += 1 + int(knockTimeout(i, rtt)/time.Second)
 	}
-	for _, a := range r.cheap {
+	targets := slices.Clone(r.cheap)
+	for _, relay := range r.relays {
+		targets = append(targets, relay.Addrs...)
+	}
+	for _, a := range targets {
 		switch {
 		case !netaddr.IsTCP(a):
 			bytes += streamCost
