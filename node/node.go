@@ -222,6 +222,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if err != nil {
 		return err
 	}
+	h.ChosenPort = n.cfg.Port
 	h.Mailbox, err = mailbox.Claim(ctx, n.store, n.cfg.Mailbox)
 	if err != nil {
 		return err

@@ -189,6 +189,16 @@ func (n *Network) Internet() InternetState {
 	return InternetStarting
 }
 
+// PublicIP returns the address from which DHT nodes see this node's packets come. It returns the zero value if the search
+// is off or has had no reply, or if that address is not public.
+func (n *Network) PublicIP() netip.Addr {
+	ip := n.internet.dht.Mapping().Public.Addr()
+	if n.Internet() == InternetOff || !mainline.IsPublic(ip) {
+		return netip.Addr{}
+	}
+	return ip
+}
+
 // Announcements says how well the public DHT stores the announcements of this node.
 type Announcements = rendezvous.Announcements
 

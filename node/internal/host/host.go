@@ -27,6 +27,7 @@ type Host struct {
 	diskHealth
 	wallclock.Clock
 
+	ChosenPort  int    // the port that the user has configured, or 0
 	Mailbox     bool   // the node is a mailbox, not a member of its rooms
 	Dir         string // data directory
 	Store       *storage.Store

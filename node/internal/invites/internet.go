@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"fmt"
 	"slices"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
 	"tertulia/ordering"
@@ -31,6 +33,20 @@ func (r Manager) addInternet(l *invite.Link) {
 	}
 	secret, _ := r.GroupSecret(r.Host.Ctx) // without a ticket, the link still leads to this node
 	l.Ticket = secret.Ticket(l.PublicKey())
+}
+
+// ownAddrs returns this node's addresses for a link. A user who has chosen the port may have forwarded it by hand, which the node
+// cannot detect. The link then also has that TCP port at the public IP address, for guests whose networks block UDP.
+func (r Manager) ownAddrs() []string {
+	addrs := host.InviteAddrs(r.Host.Net.Addrs())
+	ip := r.Host.Net.PublicIP()
+	if r.Host.ChosenPort == 0 || !ip.Is4() {
+		return addrs
+	}
+	if forwarded := fmt.Sprintf("/ip4/%s/tcp/%d", ip, r.Host.ChosenPort); !slices.Contains(addrs, forwarded) {
+		addrs = append(addrs, forwarded)
+	}
+	return addrs
 }
 
 // Hosted has the channels in which a node waits for the holders of a room's invites, newest first.

@@ -264,8 +264,9 @@ func (r Manager) Invites(ctx context.Context) ([]dag.Invite, map[ordering.Invite
 // Link makes the link of an invite.
 func (r Manager) Link(i ordering.Invite, secret Secret) invite.Link {
 	v := r.View()
-	l := invite.Link{Room: r.ID, Name: v.Meta.Name, Secret: secret, Peers: r.Inviters()}
-	r.addInternet(&l)
+	l := invite.Link{Room: r.ID, Name: v.Meta.Name, Secret: secret}
+	r.addInternet(&l) // waits for the first replies of the DHT, which ownAddrs needs too
+	l.Peers = r.Inviters()
 	if i.ExpiresMS > 0 {
 		l.Expires = time.UnixMilli(i.ExpiresMS)
 	}
@@ -294,7 +295,7 @@ func (r Manager) Inviters() []invite.Peer {
 		}
 	}
 	sortByReach(members)
-	self := invite.Peer{Device: r.Host.Device, Addrs: host.InviteAddrs(r.Host.Net.Addrs())}
+	self := invite.Peer{Device: r.Host.Device, Addrs: r.ownAddrs()}
 	peers := slices.Concat([]invite.Peer{self}, boxes, members)
 	return peers[:min(len(peers), host.MaxInviters)]
 }
