@@ -35,5 +35,9 @@ func (s internetService) LinkReach(
 		return nil, schema.ErrNoInternet
 	}
 	reach, err := s.node.LinkReach(ctx, req.Msg.GetLink())
-	return connect.NewResponse(&pb.LinkReachResponse{Scope: string(reach.Scope), Internet: string(reach.Internet)}), err
+	return connect.NewResponse(&pb.LinkReachResponse{
+		Scope:     string(reach.Scope),
+		Internet:  string(reach.Internet),
+		ViaKeeper: reach.ViaKeeper,
+	}), err
 }

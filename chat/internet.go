@@ -41,6 +41,8 @@ type Announcements struct {
 type LinkReach struct {
 	Scope    LinkScope
 	Internet InternetState // explains a Scope of ScopeNetwork
+	// ViaKeeper reports that a keeper in another network is connected, and answers the holders of the invite.
+	ViaKeeper bool
 }
 
 // LinkScope is the area in which a link works.

@@ -37,6 +37,8 @@ type Warning struct {
 	Barrier Barrier
 	// Affects has the ids of the rooms that a WarnOutOfReach or WarnGuestOutOfReach without RoomID is about.
 	Affects []string
+	// HasKeeper reports, for the same warnings, that the members or the guest belong to a group with a keeper.
+	HasKeeper bool
 
 	// For WarnCertificate: what failed, such as "DNS" or "port", the underlying error, and what to do, in English.
 	Cause, Detail, Hint string

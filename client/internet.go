@@ -19,6 +19,10 @@ func (c *Client) SetInternet(ctx context.Context, on bool) error {
 // LinkReach reports from where an invite or a device link code of the node works.
 func (c *Client) LinkReach(ctx context.Context, link string) (chat.LinkReach, error) {
 	reply, err := call(ctx, c.internet.LinkReach, &pb.LinkReachRequest{Link: link})
-	reach := chat.LinkReach{Scope: chat.LinkScope(reply.GetScope()), Internet: chat.InternetState(reply.GetInternet())}
+	reach := chat.LinkReach{
+		Scope:     chat.LinkScope(reply.GetScope()),
+		Internet:  chat.InternetState(reply.GetInternet()),
+		ViaKeeper: reply.GetViaKeeper(),
+	}
 	return reach, orTooOld(err, schema.ErrNoInternet)
 }

@@ -35,5 +35,5 @@ func (n *Node) LinkReach(ctx context.Context, link string) (chat.LinkReach, erro
 	if err != nil {
 		return chat.LinkReach{}, err
 	}
-	return n.reporter.LinkReach(ctx, l.Peers...), nil
+	return n.reporter.InviteReach(ctx, l), nil
 }

@@ -61,6 +61,7 @@ type Sighting struct {
 	Room           ordering.RoomID // with Guest, the invite's room; zero for a link code
 	RandomPorts    bool            // the device's router randomises ports
 	OwnRandomPorts bool            // this node's router randomises ports
+	Heard          time.Time       // when this node last read an announcement, a call or an answer of the device
 }
 
 // CheckInternetSeed returns an error unless seed has the form HOST:PORT.
@@ -221,6 +222,7 @@ func (n *Network) OutOfReach() map[ordering.DeviceKey]Sighting {
 				Room:           seen.Room,
 				RandomPorts:    seen.RandomPorts,
 				OwnRandomPorts: ownRandomPorts,
+				Heard:          seen.Heard,
 			}
 		}
 	}

@@ -520,6 +520,7 @@ func warning(w chat.Warning) *pb.Warning {
 		Hint:      w.Hint,
 		Barrier:   string(w.Barrier),
 		Affects:   w.Affects,
+		HasKeeper: w.HasKeeper,
 		Count:     int64(w.Count),
 	}
 }
@@ -551,6 +552,7 @@ func chatWarning(w *pb.Warning) chat.Warning {
 		Hint:      w.GetHint(),
 		Barrier:   chat.Barrier(w.GetBarrier()),
 		Affects:   w.GetAffects(),
+		HasKeeper: w.GetHasKeeper(),
 		Count:     int(w.GetCount()),
 	}
 }

@@ -9399,7 +9399,9 @@ type LinkReachResponse struct {
 	// One of: anywhere; search (most networks, if the guest turns the search on too); network; computer.
 	Scope string `protobuf:"bytes,1,opt,name=scope,proto3" json:"scope,omitempty"`
 	// As in ViewResponse.
-	Internet      string `protobuf:"bytes,2,opt,name=internet,proto3" json:"internet,omitempty"`
+	Internet string `protobuf:"bytes,2,opt,name=internet,proto3" json:"internet,omitempty"`
+	// A keeper in another network is connected, and answers the invite's holders.
+	ViaKeeper     bool `protobuf:"varint,3,opt,name=via_keeper,json=viaKeeper,proto3" json:"via_keeper,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9446,6 +9448,13 @@ func (x *LinkReachResponse) GetInternet() string {
 		return x.Internet
 	}
 	return ""
+}
+
+func (x *LinkReachResponse) GetViaKeeper() bool {
+	if x != nil {
+		return x.ViaKeeper
+	}
+	return false
 }
 
 type IgnoringTimerRequest struct {
@@ -11788,7 +11797,9 @@ type Warning struct {
 	Removed bool `protobuf:"varint,38,opt,name=removed,proto3" json:"removed,omitempty"`
 	// For kind `majority`: former members whose votes are missing. `members` may have taken over these votes.
 	// If they have not, their return makes nothing final.
-	Former        []string `protobuf:"bytes,39,rep,name=former,proto3" json:"former,omitempty"`
+	Former []string `protobuf:"bytes,39,rep,name=former,proto3" json:"former,omitempty"`
+	// For kinds `out-of-reach` and `guest-out-of-reach`: a group that the member or guest belongs to has a keeper.
+	HasKeeper     bool `protobuf:"varint,40,opt,name=has_keeper,json=hasKeeper,proto3" json:"has_keeper,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12003,6 +12014,13 @@ func (x *Warning) GetFormer() []string {
 		return x.Former
 	}
 	return nil
+}
+
+func (x *Warning) GetHasKeeper() bool {
+	if x != nil {
+		return x.HasKeeper
+	}
+	return false
 }
 
 type ViewRequest struct {
@@ -18431,10 +18449,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x02on\x18\x01 \x01(\bR\x02on\"\x15\n" +
 	"\x13SetInternetResponse\"&\n" +
 	"\x10LinkReachRequest\x12\x12\n" +
-	"\x04link\x18\x01 \x01(\tR\x04link\"E\n" +
+	"\x04link\x18\x01 \x01(\tR\x04link\"d\n" +
 	"\x11LinkReachResponse\x12\x14\n" +
 	"\x05scope\x18\x01 \x01(\tR\x05scope\x12\x1a\n" +
-	"\binternet\x18\x02 \x01(\tR\binternet\"*\n" +
+	"\binternet\x18\x02 \x01(\tR\binternet\x12\x1d\n" +
+	"\n" +
+	"via_keeper\x18\x03 \x01(\bR\tviaKeeper\"*\n" +
 	"\x14IgnoringTimerRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\"1\n" +
 	"\x15IgnoringTimerResponse\x12\x18\n" +
@@ -18578,7 +18598,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rAnnouncements\x12\x16\n" +
 	"\x06needed\x18\x01 \x01(\x03R\x06needed\x12\x16\n" +
 	"\x06stored\x18\x02 \x01(\x03R\x06stored\x12!\n" +
-	"\ffewest_nodes\x18\x03 \x01(\x03R\vfewestNodes\"\xf9\x04\n" +
+	"\ffewest_nodes\x18\x03 \x01(\x03R\vfewestNodes\"\x98\x05\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -18607,7 +18627,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aaffects\x18$ \x03(\tR\aaffects\x12\x14\n" +
 	"\x05count\x18% \x01(\x03R\x05count\x12\x18\n" +
 	"\aremoved\x18& \x01(\bR\aremoved\x12\x16\n" +
-	"\x06former\x18' \x03(\tR\x06former\"\r\n" +
+	"\x06former\x18' \x03(\tR\x06former\x12\x1d\n" +
+	"\n" +
+	"has_keeper\x18( \x01(\bR\thasKeeper\"\r\n" +
 	"\vViewRequest\"\xdf\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +

@@ -27,10 +27,11 @@ const AnotherInvite = "Use another invite"
 
 // Who is out of reach.
 const (
-	ApartMembers  = "Recently online, but out of reach: {{.Names}}."
-	ApartGuest    = "Somebody has tried to join, but cannot be reached."
-	ApartInviter  = "Nobody who can let you in can be reached."
-	ApartMayBeOff = "Their computers may be off."
+	ApartMembers     = "Recently online, but out of reach: {{.Names}}."
+	ApartGuest       = "Somebody has tried to join, but cannot be reached."
+	ApartInviter     = "Nobody who can let you in can be reached."
+	ApartMayHaveQuit = "They may have closed Tertulia since."
+	ApartMayBeOff    = "Their computers may be off."
 )
 
 // Why they are out of reach.
@@ -58,6 +59,7 @@ const (
 	RemedyWiFiThere = "Ask the other person to try another network, such as a home Wi-Fi instead of a hotspot."
 	RemedyWait      = "Keep Tertulia open. If the other side is online, ask for a new invite."
 	RemedyDetour    = "It also helps if a member whom both can reach chooses “Keep this conversation going from this computer” under Conversation info, or if the conversation has a mailbox."
+	RemedyKeeperOn  = "It also helps if the computer that keeps the conversation going is on and both can reach it, or if the conversation has a mailbox."
 	RemedyNewInvite = "Joining then continues by itself, if the other computer is on. Otherwise, a member at another home can choose “Keep this conversation going from this computer”, or an admin can add a mailbox and send a new invite."
 )
 

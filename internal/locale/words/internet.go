@@ -2,6 +2,7 @@ package words
 
 import (
 	"fmt"
+	"strings"
 
 	"tertulia/chat"
 )
@@ -10,10 +11,13 @@ import (
 const (
 	searchHint = "Start the nodes on both sides with --internet, " +
 		`or turn on "Find people over the internet" in the window's settings.`
-	thirdNode    = "connect through a third computer: another member's (tertulia rooms keep-going), a mailbox or a relay (--use-relay)."
-	detourHint   = "Switch to another network, or " + thirdNode
-	hotspotHint  = "Use a home Wi-Fi instead of a mobile hotspot, or " + thirdNode
-	reinviteHint = " To join through a mailbox or a relay, a new invite is needed."
+	// The command lacks the program's name, because the terminal would otherwise add this computer's --data to it.
+	newKeeper      = `another member's (run "rooms keep-going NAME on" there)`
+	existingKeeper = "the one that keeps the group going (it must be on, and reachable for both)"
+	thirdNode      = "connect through a third computer: " + newKeeper + ", a mailbox or a relay (--use-relay)."
+	detourHint     = "Switch to another network, or " + thirdNode
+	hotspotHint    = "Use a home Wi-Fi instead of a mobile hotspot, or " + thirdNode
+	reinviteHint   = " To join through a mailbox or a relay, a new invite is needed."
 
 	udpBlocked = "This network blocks UDP, or has no internet access."
 	randomHere = "This network's router randomises ports, as mobile hotspots often do."
@@ -34,7 +38,7 @@ func LinkReach(r chat.LinkReach) (message, hint string) {
 				"The other side needs --internet too. To see the result: tertulia status"
 		}
 		message = "It works from most other networks too, if the other side also uses --internet."
-		if r.Internet == chat.InternetRandomPorts {
+		if r.Internet == chat.InternetRandomPorts && !r.ViaKeeper {
 			message += " " + notBetweenHotspots
 		}
 		return message, ""
@@ -99,11 +103,14 @@ func Elsewhere(s chat.InternetState) string {
 // OutOfReach describes a warning of the kind chat.WarnOutOfReach or chat.WarnGuestOutOfReach.
 func OutOfReach(w chat.Warning) (message, hint string) {
 	cause, hint := barrier(w.Barrier)
-	if len(w.Members) > 0 {
-		return "Recently online, but unreachable: " + List(w.Members) + ". " + cause, hint
-	}
-	if hint == detourHint || hint == hotspotHint {
+	if len(w.Members) == 0 && (hint == detourHint || hint == hotspotHint) {
 		hint += reinviteHint
+	}
+	if w.HasKeeper {
+		hint = strings.Replace(hint, newKeeper, existingKeeper, 1)
+	}
+	if len(w.Members) > 0 {
+		return "Recently online, but unreachable: " + List(w.Members) + ". They may have quit since. " + cause, hint
 	}
 	if w.Kind == chat.WarnGuestOutOfReach {
 		return "Somebody has tried to join, but cannot be reached. " + cause, hint

@@ -33,6 +33,9 @@ func LinkReachText(lang locale.Language, r chat.LinkReach) string {
 	case chat.InternetBlocked:
 		return sentences(lang, phrase.WorksHere, phrase.BarrierBlocked, phrase.RemedyMoveHere)
 	case chat.InternetRandomPorts:
+		if r.ViaKeeper {
+			return lang.Tr(phrase.WorksBySearch)
+		}
 		return sentences(lang, phrase.WorksBySearch, phrase.WorksNotOnHotspot)
 	case chat.InternetUnasked: // the question follows
 	}
@@ -78,10 +81,15 @@ func outOfReachText(lang locale.Language, w chat.Warning, isKeeper bool) string 
 	switch {
 	case isKeeper:
 		detour = phrase.RemedyAtKeeper
+	case w.HasKeeper:
+		detour = phrase.RemedyKeeperOn
 	case len(w.Members) > 0:
 		detour = phrase.RemedyDetour
 	}
 	who := WhoIsOutOfReach(lang, w) + " "
+	if len(w.Members) > 0 {
+		who += lang.Tr(phrase.ApartMayHaveQuit) + " "
+	}
 	switch w.Barrier {
 	case chat.BarrierLocalLink, chat.BarrierSearchOff:
 		return searchOffText(lang, w, phrase.RemedyHere)

@@ -68,3 +68,20 @@ func TestKeeperIsNotAdvisedToUseAKeeper(t *testing.T) {
 		}
 	}
 }
+
+func TestInviteOnAHotspotDoesNotExcludeHotspotsIfAKeeperAnswers(t *testing.T) {
+	for _, viaKeeper := range []bool{false, true} {
+		reach := chat.LinkReach{Scope: chat.ScopeSearch, Internet: chat.InternetRandomPorts, ViaKeeper: viaKeeper}
+		if text := LinkReachText(locale.English, reach); strings.Contains(text, phrase.WorksNotOnHotspot) == viaKeeper {
+			t.Errorf("with a keeper: %t; %q", viaKeeper, text)
+		}
+	}
+}
+
+func TestBannerAllowsThatTheMemberHasQuitAndAdvisesNoSecondKeeper(t *testing.T) {
+	w := chat.Warning{Kind: chat.WarnOutOfReach, Members: []string{"Uli"}, Affects: []string{"a"}, HasKeeper: true}
+	banner, _ := RoomTexts(locale.English, &chat.View{Warnings: []chat.Warning{w}}, &chat.Room{ID: "a", State: chat.Joined})
+	if !strings.Contains(banner, phrase.ApartMayHaveQuit) || strings.Contains(banner, phrase.KeepGoing) {
+		t.Error(banner)
+	}
+}

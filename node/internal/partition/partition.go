@@ -43,6 +43,8 @@ type Tracker struct {
 	silent map[ordering.DeviceKey]time.Time // when each unresponsive member fell silent
 	Merges []chat.Merge
 
+	forwarded map[ordering.DeviceKey]time.Time // see Forwarded
+
 	wrote      map[ordering.DeviceKey]time.Time // the latest date on each device's entries, to the minute
 	wroteShown map[ordering.DeviceKey]time.Time // the result of Wrote; nil if that is outdated
 }
@@ -70,6 +72,8 @@ func NewTracker() Tracker {
 		back:   make(map[ordering.DeviceKey]time.Time),
 		silent: make(map[ordering.DeviceKey]time.Time),
 		wrote:  make(map[ordering.DeviceKey]time.Time),
+
+		forwarded: make(map[ordering.DeviceKey]time.Time),
 	}
 }
 
@@ -142,6 +146,9 @@ func (s *Tracker) Seen() map[ordering.DeviceKey]time.Time {
 	return seen
 }
 
+// Forwarded returns when an entry of each device last arrived while that device was not connected.
+func (s *Tracker) Forwarded() map[ordering.DeviceKey]time.Time { return maps.Clone(s.forwarded) }
+
 // Connected notes that a member has connected.
 func (s *Tracker) Connected(now time.Time, d ordering.DeviceKey) { s.back[d] = now }
 
@@ -160,6 +167,9 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 				s.own = e.TS
 			}
 			continue
+		}
+		if _, isConnected := s.back[e.Origin.Device]; !isConnected {
+			s.forwarded[e.Origin.Device] = now
 		}
 		s.resumed(now, e.Origin.Device)
 		late := e.TS <= s.old && !s.steady(now, e.Origin.Device)

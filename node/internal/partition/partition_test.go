@@ -189,3 +189,12 @@ func TestSavedStateHasTheConnectionOfAMemberThatIsStillConnected(t *testing.T) {
 		t.Errorf("after a crash, the member was last seen at %v", seen)
 	}
 }
+
+func TestOnlyEntriesOfDisconnectedDevicesCountAsForwarded(t *testing.T) {
+	s, now := NewTracker(), time.Now()
+	s.Connected(now, ordering.DeviceKey{2})
+	s.Learn(now, ordering.DeviceKey{1}, []*ordering.Entry{line(1, 1, 1), line(2, 1, 2), line(3, 1, 3)}, false)
+	if got := s.Forwarded(); len(got) != 1 || !got[ordering.DeviceKey{3}].Equal(now) {
+		t.Errorf("forwarded: %v", got)
+	}
+}

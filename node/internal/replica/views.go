@@ -158,6 +158,7 @@ func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
 	version := vs.Host.Connections.Version.Load()
 	peers := vs.state.core.Connected()
 	v.Wrote = vs.separation.Wrote(vs.Host.Now())
+	v.Forwarded = vs.separation.Forwarded()
 	v.SaidGone = append(v.FindSaidGone(), vs.withdrawals.unannounced(v)...)
 	samePeers := sameMembers && slices.Equal(peers, vs.shownPeers) && slices.Equal(v.SaidGone, old.SaidGone)
 	if samePeers && version == vs.shownLinks {

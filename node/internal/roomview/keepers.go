@@ -16,6 +16,16 @@ func (v *View) IsKeeper(d ordering.DeviceKey) bool {
 	return v.Keepers[d] != "" && v.Member[d] && !v.Bars(d)
 }
 
+// HasKeeper reports whether any device is a keeper of the group.
+func (v *View) HasKeeper() bool {
+	for d := range v.Keepers {
+		if v.IsKeeper(d) {
+			return true
+		}
+	}
+	return false
+}
+
 // IsKeptHere reports whether this device is a keeper of the group.
 func (v *View) IsKeptHere() bool { return v.IsKeeper(v.Origin.Device) && v.Inside() }
 

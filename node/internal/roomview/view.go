@@ -62,6 +62,7 @@ type View struct {
 	Leavers    []ordering.DeviceKey             // connected devices that have left, and may still have files to hand over
 	Seen       map[ordering.DeviceKey]time.Time // when each offline member was last connected
 	Wrote      map[ordering.DeviceKey]time.Time // when each device last wrote an entry
+	Forwarded  map[ordering.DeviceKey]time.Time // when an entry of each device last arrived through another device
 	Entries    uint64
 	OwnSeq     uint64 // the length of this replica's chain
 	Parked     int

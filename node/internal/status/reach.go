@@ -57,6 +57,26 @@ func (rp *Reporter) LinkReach(ctx context.Context, peers ...invite.Peer) chat.Li
 	return reach
 }
 
+// InviteReach is like LinkReach for an invite, whose holders can also join through a keeper.
+func (rp *Reporter) InviteReach(ctx context.Context, l invite.Link) chat.LinkReach {
+	reach := rp.LinkReach(ctx, l.Peers...)
+	if r := rp.rooms.Room(l.Room); r != nil {
+		reach.ViaKeeper = keeperAnswers(r.View(), l, rp.host.Net.Peers())
+	}
+	return reach
+}
+
+// keeperAnswers reports whether one of the peers is a keeper that the holders of l can find, and that has a direct connection
+// with this node from another network. Guests in networks like this node's can then connect to that keeper too.
+func keeperAnswers(v *roomview.View, l invite.Link, peers []p2p.Peer) bool {
+	return slices.ContainsFunc(peers, func(p p2p.Peer) bool {
+		isReached := p.State == p2p.Connected && !p.Near && !p.Relayed
+		isNamed := slices.ContainsFunc(l.Peers, func(named invite.Peer) bool { return named.Device == p.Device })
+		mayBeFound := isNamed || v.IsAdmin(p.Device) || !slices.Contains(v.Rules, chat.RuleAsk)
+		return v.IsKeeper(p.Device) && isReached && mayBeFound
+	})
+}
+
 // withoutRelay returns the peers without their addresses at a relay. An address at this node's own relay works only if this node
 // can be dialled, and may be from a time when it could.
 func withoutRelay(peers []invite.Peer, relay ordering.DeviceKey) (rest []invite.Peer) {
@@ -176,12 +196,15 @@ func (s search) joinBarrier(l invite.Link, waiting chat.Waiting) chat.Barrier {
 	return b
 }
 
+// recordDelay allows for the time between the writing of a record in the DHT and this node's reading of it. Records have no date.
+const recordDelay = time.Minute
+
 // warnings lists the guests and members that are online but out of reach, in one warning for each kind, barrier and set of
-// rooms. It omits members whose messages arrive through a mailbox or one of the connected peers.
+// rooms. It omits members whose messages arrive through a mailbox or one of the connected peers, or have just done so.
 func (s search) warnings(views []*roomview.View, peers []p2p.Peer) (all []chat.Warning) {
 	add := func(w chat.Warning) {
 		i := slices.IndexFunc(all, func(old chat.Warning) bool {
-			sameCause := old.Kind == w.Kind && old.Barrier == w.Barrier
+			sameCause := old.Kind == w.Kind && old.Barrier == w.Barrier && old.HasKeeper == w.HasKeeper
 			return sameCause && slices.Equal(old.Affects, w.Affects)
 		})
 		if i < 0 {
@@ -194,15 +217,18 @@ func (s search) warnings(views []*roomview.View, peers []p2p.Peer) (all []chat.W
 		sighting := s.sightings[d]
 		member := chat.Warning{Kind: chat.WarnOutOfReach, Barrier: barrierOf(sighting)}
 		guest := chat.Warning{Kind: chat.WarnGuestOutOfReach, Barrier: barrierOf(sighting)}
+		wasForwarded := false
 		for _, v := range views {
+			wasForwarded = wasForwarded || v.Forwarded[d].After(sighting.Heard.Add(-recordDelay))
+			member.HasKeeper = member.HasKeeper || v.Member[d] && v.HasKeeper()
 			if lacksRoute(v, d, peers) {
 				member.Affects = append(member.Affects, v.Room.ID)
 			}
 			if v.Meta.ID == sighting.Room {
-				guest.Affects = []string{v.Room.ID}
+				guest.Affects, guest.HasKeeper = []string{v.Room.ID}, v.HasKeeper()
 			}
 		}
-		if len(member.Affects) > 0 {
+		if len(member.Affects) > 0 && !wasForwarded {
 			member.Members = []string{s.titleOf(d)}
 			add(member)
 		}

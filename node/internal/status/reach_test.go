@@ -106,6 +106,54 @@ func TestUnreachablePeerWarningIsSuppressedIfAnotherMemberReachesIt(t *testing.T
 	}
 }
 
+func TestMemberWhoseMessageArrivedSinceTheSightingIsNotOutOfReach(t *testing.T) {
+	member, keeper, heard := ordering.DeviceKey{1}, ordering.DeviceKey{2}, time.Now()
+	s := search{
+		sightings: map[ordering.DeviceKey]p2p.Sighting{member: {Heard: heard}},
+		titleOf:   func(ordering.DeviceKey) string { return "Uli" },
+	}
+	direct := &roomview.View{Self: true, Member: map[ordering.DeviceKey]bool{member: true}}
+	group := &roomview.View{
+		Self:    true,
+		Member:  map[ordering.DeviceKey]bool{member: true, keeper: true},
+		Keepers: map[ordering.DeviceKey]string{keeper: roomview.KeepsWithoutMailbox},
+	}
+	for arrival, want := range map[time.Duration]int{5 * time.Second: 0, -5 * time.Second: 0, -time.Hour: 1} {
+		group.Forwarded = map[ordering.DeviceKey]time.Time{member: heard.Add(arrival)}
+		got := s.warnings([]*roomview.View{direct, group}, nil)
+		if len(got) != want || want > 0 && !got[0].HasKeeper {
+			t.Errorf("with a message %v after the sighting: %+v", arrival, got)
+		}
+	}
+}
+
+func TestOnlyAKeeperThatGuestsCanReachWidensAnInvite(t *testing.T) {
+	keeper, other := ordering.DeviceKey{1}, ordering.DeviceKey{2}
+	v := &roomview.View{
+		Member:  map[ordering.DeviceKey]bool{keeper: true, other: true},
+		Keepers: map[ordering.DeviceKey]string{keeper: roomview.KeepsWithoutMailbox},
+	}
+	reached := p2p.Peer{Device: keeper, State: p2p.Connected}
+	if !keeperAnswers(v, invite.Link{}, []p2p.Peer{reached}) {
+		t.Error("a keeper in another network does not count")
+	}
+	for _, p := range []p2p.Peer{
+		{Device: other, State: p2p.Connected},
+		{Device: keeper, State: p2p.Away},
+		{Device: keeper, State: p2p.Connected, Near: true},
+		{Device: keeper, State: p2p.Connected, Relayed: true},
+	} {
+		if keeperAnswers(v, invite.Link{}, []p2p.Peer{p}) {
+			t.Errorf("%+v counts", p)
+		}
+	}
+	v.Rules = []chat.Rule{chat.RuleAsk}
+	named := invite.Link{Peers: []invite.Peer{{Device: keeper}}}
+	if keeperAnswers(v, invite.Link{}, []p2p.Peer{reached}) || !keeperAnswers(v, named, []p2p.Peer{reached}) {
+		t.Error("if newcomers need an approval, the keeper must count only for a link that names it")
+	}
+}
+
 func TestRoomDisconnectionIsReportedOnlyAfterGracePeriod(t *testing.T) {
 	var c cutOffs
 	start := time.Now()

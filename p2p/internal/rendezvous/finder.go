@@ -71,6 +71,7 @@ type Sighting struct {
 	Guest       bool            // the device is using one of this node's invites
 	Room        ordering.RoomID // with Guest, the Room of that invite's channel
 	RandomPorts bool            // the device's router randomises ports
+	Heard       time.Time       // when this node last read a new record of the device
 }
 
 // Finder looks for the devices of its channels. It is safe for concurrent use.
@@ -261,7 +262,9 @@ func (f *Finder) Sightings() map[ordering.DeviceKey]Sighting {
 	sightings := map[ordering.DeviceKey]Sighting{}
 	for d, p := range f.punches {
 		if p.outOfReach {
-			sightings[d] = f.sightingOf(p.latest)
+			sighting := f.sightingOf(p.latest)
+			sighting.Heard = p.heard
+			sightings[d] = sighting
 		}
 	}
 	return sightings

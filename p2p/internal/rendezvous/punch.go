@@ -59,6 +59,7 @@ type punch struct {
 	latest     record
 	expected   probe // what the device sends
 	outOfReach bool
+	heard      time.Time // see Sighting
 
 	// Only the punch's goroutine uses these fields.
 	peer       record
@@ -219,6 +220,7 @@ func (p *punch) handle(ctx context.Context, r record) {
 		p.restart()
 	}
 	p.peer = r
+	p.setHeard()
 	if r.kind == announcement {
 		return
 	}
@@ -357,6 +359,17 @@ func (p *punch) dial(ctx context.Context, at netip.AddrPort) {
 	if err := p.f.cfg.Network.Dial(ctx, p.peer.device, at); err != nil {
 		p.f.punchBytes.Add(dialBytes)
 		p.f.cfg.Log.Debug("a punched path does not connect", "addr", at, "err", err)
+	}
+}
+
+// setHeard notes that a new record of the device has just been read.
+func (p *punch) setHeard() {
+	p.f.mu.Lock()
+	p.heard = time.Now()
+	isReported := p.outOfReach
+	p.f.mu.Unlock()
+	if isReported {
+		p.f.cfg.Changed()
 	}
 }
 

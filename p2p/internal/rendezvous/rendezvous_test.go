@@ -222,7 +222,8 @@ func TestBothSidesLearnThatARouterRandomisesPorts(t *testing.T) {
 		host, guest := w.start(1, plain, hosting), w.start(2, strict, invited)
 		for _, wait := range []time.Duration{2 * time.Minute, time.Hour} {
 			time.Sleep(wait)
-			if got := host.Sightings()[deviceOf(key(2))]; got != (Sighting{Guest: true, Room: hosting.Room, RandomPorts: true}) {
+			got := host.Sightings()[deviceOf(key(2))]
+			if got.Heard.IsZero() || got != (Sighting{Guest: true, Room: hosting.Room, RandomPorts: true, Heard: got.Heard}) {
 				w.Errorf("the host sees %+v", got)
 			}
 			if len(guest.Sightings()) != 1 || guest.State() != RandomPorts {

@@ -1,0 +1,32 @@
+package words
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+)
+
+func TestInviteOnAHotspotDoesNotExcludeHotspotsIfAKeeperAnswers(t *testing.T) {
+	for _, viaKeeper := range []bool{false, true} {
+		message, _ := LinkReach(chat.LinkReach{Scope: chat.ScopeSearch, Internet: chat.InternetRandomPorts, ViaKeeper: viaKeeper})
+		if strings.Contains(message, notBetweenHotspots) == viaKeeper {
+			t.Errorf("with a keeper: %t; %q", viaKeeper, message)
+		}
+	}
+}
+
+func TestWarningAllowsThatTheMemberHasQuitAndAdvisesNoSecondKeeper(t *testing.T) {
+	message, hint := OutOfReach(chat.Warning{Kind: chat.WarnOutOfReach, Members: []string{"Uli"}, HasKeeper: true})
+	if !strings.Contains(message, "may have quit") || strings.Contains(hint, "keep-going") {
+		t.Error(message, hint)
+	}
+}
+
+// The terminal adds the flags of the local node to every command that starts with the program's name.
+func TestHotspotHintHasACompleteCommandForAnotherComputer(t *testing.T) {
+	_, hint := InternetState(chat.InternetRandomPorts)
+	if !strings.Contains(hint, "rooms keep-going NAME on") || strings.Contains(hint, "tertulia ") {
+		t.Error(hint)
+	}
+}
