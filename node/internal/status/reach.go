@@ -219,7 +219,9 @@ func (s search) warnings(views []*roomview.View, peers []p2p.Peer) (all []chat.W
 		guest := chat.Warning{Kind: chat.WarnGuestOutOfReach, Barrier: barrierOf(sighting)}
 		wasForwarded := false
 		for _, v := range views {
-			wasForwarded = wasForwarded || v.Forwarded[d].After(sighting.Heard.Add(-recordDelay))
+			if at, ok := v.Forwarded[d]; ok && sighting.Heard.Sub(at) < recordDelay {
+				wasForwarded = true
+			}
 			member.HasKeeper = member.HasKeeper || v.Member[d] && v.HasKeeper()
 			if lacksRoute(v, d, peers) {
 				member.Affects = append(member.Affects, v.Room.ID)
