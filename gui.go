@@ -130,6 +130,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		Dictionaries:  desktop.DictionaryFolders(),
 
 		AttachInputMethod: hook.Prepare(),
+		WatchInput:        hook.WatchInput,
 	}
 	if runtime.GOOS != "darwin" {
 		config.Paste = clipboard.Paste

@@ -86,6 +86,9 @@ type Config struct {
 	Dictionaries []string
 	// AttachInputMethod is called when the window first gets the focus. field describes the focused text field. It may be nil.
 	AttachInputMethod func(win fyne.Window, field func(startsText bool) *inputmethod.Field)
+	// WatchInput is called after AttachInputMethod. It arranges for onInput to be called at each keyboard or pointer input, and
+	// reports whether it could. If it is nil or fails, a window that has the focus always counts as attended.
+	WatchInput func(win fyne.Window, onInput func()) bool
 
 	Version string // the program's version
 	Commit  string

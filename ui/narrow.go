@@ -108,6 +108,13 @@ func (w *Window) panesChanged() {
 	w.updateVisibility()
 }
 
+// enterForeground is called when the window gets the focus.
+func (w *Window) enterForeground() {
+	w.attachInputMethod()
+	w.watchInput()
+	w.setFront(true)
+}
+
 func (w *Window) setFront(front bool) {
 	w.front = front
 	w.updateVisibility()
@@ -132,7 +139,7 @@ func (w *Window) overlaysChanged() {
 func (w *Window) updateVisibility() {
 	inFront := w.front && !w.hidden
 	onlyRoomList := w.panes.narrow && w.panes.rooms
-	seen := inFront && !onlyRoomList && !w.pages.coversMessages()
+	seen := inFront && !w.attention.isIdle && !onlyRoomList && !w.pages.coversMessages()
 	seen = seen && !kit.SheetOpen(w.win.Canvas()) && w.room.Downloads.Viewer == nil
 	if seen && !w.looking {
 		w.room.ShowMissed()
@@ -140,5 +147,5 @@ func (w *Window) updateVisibility() {
 	w.looking = seen
 	isSettled := w.uncoverings == 0 && !w.room.Seeking
 	w.session.SetSeen(seen && isSettled && !w.showsStandIn()) // behind a stand-in, the session has another room open
-	w.room.SetFront(w.front && !w.hidden)
+	w.room.SetFront(inFront)
 }

@@ -17,17 +17,24 @@ import (
 const trayWait = 10 * time.Second
 
 // ShowInTray is an alternative to Show that starts with the window hidden. The window opens anyway if the
-// desktop turns out to have no tray.
+// desktop turns out to have no tray, but marks nothing as read before the first input.
 func (w *Window) ShowInTray() {
 	w.hidden, w.unopened = true, true
+	w.attention.isIdle = w.config.WatchInput != nil
 	w.updateVisibility()
 	if !w.tray.available() {
 		time.AfterFunc(trayWait, func() { kit.Post(w.TrayChanged) })
 	}
 }
 
-// Raise brings the window to the front, restoring it from the tray if necessary.
+// Raise brings the window to the front at the user's request, restoring it from the tray if necessary.
 func (w *Window) Raise() {
+	w.attention.noteInput()
+	w.unhide()
+}
+
+// unhide is like Raise, but does not assume that the user is there.
+func (w *Window) unhide() {
 	w.hidden, w.unopened = false, false
 	w.updateVisibility()
 	w.win.Show()
@@ -57,7 +64,7 @@ func (w *Window) OpenLink(link string) {
 // TrayChanged must be called when the desktop's tray appears or disappears.
 func (w *Window) TrayChanged() {
 	if w.hidden && !w.tray.available() {
-		w.Raise()
+		w.unhide()
 	}
 }
 

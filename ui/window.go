@@ -14,6 +14,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -49,6 +50,7 @@ type Window struct {
 	unopened bool // the window started in the tray and was never shown
 	looking  bool // the user can see the open room
 
+	attention   attention
 	uncoverings int // the calls of overlaysChanged whose uncoveredDelay has not passed
 
 	viewState  *viewState
@@ -94,6 +96,11 @@ func New(app fyne.App, config Config) (*Window, error) {
 		front:    true,
 		looking:  true,
 	}
+	w.attention = attention{
+		OnChange: w.updateVisibility,
+		later:    func(wait time.Duration, do func()) { w.session.later(wait, do) },
+		timeout:  idleAfter,
+	}
 	w.tray = tray{OnOpen: w.Raise, OnQuit: w.quit, app: app, exists: config.HasTray}
 	w.quitDialog = quitDialog{OnQuit: w.end, OnTray: w.hide, shown: &w.shown, hasTray: w.tray.available}
 	app.SetIcon(kit.AppIcon())
@@ -109,10 +116,7 @@ func New(app fyne.App, config Config) (*Window, error) {
 	w.connect(config.Source)
 	w.build()
 	w.addShortcuts()
-	app.Lifecycle().SetOnEnteredForeground(func() {
-		w.attachInputMethod()
-		w.setFront(true)
-	})
+	app.Lifecycle().SetOnEnteredForeground(w.enterForeground)
 	app.Lifecycle().SetOnExitedForeground(func() { w.setFront(false) })
 	if config.Trouble != nil {
 		w.notice.Info(kit.Tr(phrase.Reset), "")

@@ -1,4 +1,4 @@
-//go:build !ci && cgo && (darwin || (linux && x11))
+//go:build !ci && cgo && (x11 || migrated_fynedo || !linux)
 
 package hook
 
