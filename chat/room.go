@@ -53,6 +53,9 @@ type Room struct {
 	LeaveReturns bool
 	// KeptHere reports that this computer is a keeper of the group; see KeepOptions.
 	KeptHere bool
+	// KeeperDelivers reports that another computer of the user is a keeper, is connected, and has all messages and undelivered
+	// files that were sent from this node. Their delivery then goes on without this node.
+	KeeperDelivers bool
 	// UndeliveredFiles counts the files of the last 30 days that were sent from this node, also by
 	// its phones, and that no other member and no mailbox has.
 	UndeliveredFiles int

@@ -75,6 +75,7 @@ func (r *Room) Equal(o *Room) bool {
 		r.OnlyCopy == o.OnlyCopy &&
 		r.LeaveReturns == o.LeaveReturns &&
 		r.KeptHere == o.KeptHere &&
+		r.KeeperDelivers == o.KeeperDelivers &&
 		slices.Equal(r.Rules, o.Rules) &&
 		slices.Equal(r.Newcomers, o.Newcomers) &&
 		slices.Equal(r.Refused, o.Refused) &&

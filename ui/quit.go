@@ -72,7 +72,9 @@ func (f *quitDialog) atStake() stakes {
 	}
 	if !f.shown.Link.Elsewhere {
 		for _, r := range roomtext.Undelivered(v) {
-			note(undeliveredPhrase(&r), r.Name)
+			if !r.KeeperDelivers {
+				note(undeliveredPhrase(&r), r.Name)
+			}
 		}
 	}
 	return s

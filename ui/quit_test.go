@@ -63,6 +63,15 @@ func TestOpenQuitDialogQuitsOnceMessagesAreDelivered(t *testing.T) {
 	}
 }
 
+func TestQuittingDoesNotAskOnceTheUsersKeeperHasTheMessage(t *testing.T) {
+	s := withUndelivered(t, false)
+	changeNode(s.node, func() { s.node.ChangeRoom("b", func(r *chat.Room) { r.KeeperDelivers = true }) })
+	s.Until("the keeper has it", func() bool { return s.room("b").KeeperDelivers })
+	if s.win.close(); !s.closed {
+		t.Errorf("the window says %q", s.Words())
+	}
+}
+
 func TestQuittingAsksOnAComputerThatKeepsAGroupGoing(t *testing.T) {
 	s := withUndelivered(t, false)
 	s.receive(2)

@@ -218,6 +218,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 
 		UndeliveredFiles:  int64(r.UndeliveredFiles),
 		UndeliveredChange: r.UndeliveredChange,
+		KeeperDelivers:    r.KeeperDelivers,
 		VisibleHere:       r.VisibleHere,
 		ReadElsewhere:     optionalReader(r.ReadElsewhere),
 		DisappearSeconds:  TimerSeconds(r.Timer),
@@ -295,6 +296,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 
 		UndeliveredFiles:  int(r.GetUndeliveredFiles()),
 		UndeliveredChange: r.GetUndeliveredChange(),
+		KeeperDelivers:    r.GetKeeperDelivers(),
 		VisibleHere:       r.GetVisibleHere(),
 		ReadElsewhere:     ChatReader(r.GetReadElsewhere()),
 		Timer:             time.Duration(r.GetDisappearSeconds()) * time.Second,

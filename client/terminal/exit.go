@@ -39,7 +39,7 @@ func (s *session) tellUndelivered() {
 	defer cancel()
 	for _, id := range s.wroteIn {
 		r, err := s.node.Room(ctx, id)
-		if err != nil || r.Last == nil {
+		if err != nil || r.Last == nil || r.KeeperDelivers {
 			continue
 		}
 		if notice := cmp.Or(undeliveredNotice(&r), unfetchedNotice(&r)); notice != "" {

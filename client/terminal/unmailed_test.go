@@ -73,6 +73,7 @@ func TestPipedChatWarnsWhenLastMessageIsUndelivered(t *testing.T) {
 		"away, full box":  func(r *chat.Room) { r.Mailboxes = []chat.Mailbox{{Online: true, Full: chat.FullForAll}} },
 		"online":          func(r *chat.Room) { r.Online = 2 },
 		"received":        func(r *chat.Room) { r.Last.Received = 2 },
+		"at own keeper":   func(r *chat.Room) { r.KeeperDelivers = true },
 		"at the mailbox":  func(r *chat.Room) { r.Last.Mailed = true },
 		"a mailbox is on": func(r *chat.Room) { r.Mailboxes = []chat.Mailbox{{Online: true}} },
 	} {

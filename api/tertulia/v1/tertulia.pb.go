@@ -2601,9 +2601,11 @@ type RoomInfo struct {
 	// This computer is a keeper of the group; see KeepGoing.
 	KeptHere bool `protobuf:"varint,48,opt,name=kept_here,json=keptHere,proto3" json:"kept_here,omitempty"`
 	// No other person is known to have followed to this successor. Leaving it only takes back the choice, and its messages reach nobody.
-	LeaveReturns  bool `protobuf:"varint,49,opt,name=leave_returns,json=leaveReturns,proto3" json:"leave_returns,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	LeaveReturns bool `protobuf:"varint,49,opt,name=leave_returns,json=leaveReturns,proto3" json:"leave_returns,omitempty"`
+	// Another computer of the user is a keeper, is connected, and has all messages and undelivered files that were sent from this node.
+	KeeperDelivers bool `protobuf:"varint,50,opt,name=keeper_delivers,json=keeperDelivers,proto3" json:"keeper_delivers,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *RoomInfo) Reset() {
@@ -2975,6 +2977,13 @@ func (x *RoomInfo) GetKeptHere() bool {
 func (x *RoomInfo) GetLeaveReturns() bool {
 	if x != nil {
 		return x.LeaveReturns
+	}
+	return false
+}
+
+func (x *RoomInfo) GetKeeperDelivers() bool {
+	if x != nil {
+		return x.KeeperDelivers
 	}
 	return false
 }
@@ -17950,7 +17959,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\btogether\x18\f \x01(\bR\btogether\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\xa7\r\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\xd0\r\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -18004,7 +18013,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tsuccessor\x18. \x01(\tR\tsuccessor\x12\x1b\n" +
 	"\tonly_copy\x18/ \x01(\bR\bonlyCopy\x12\x1b\n" +
 	"\tkept_here\x180 \x01(\bR\bkeptHere\x12#\n" +
-	"\rleave_returns\x181 \x01(\bR\fleaveReturns\"\xa0\x02\n" +
+	"\rleave_returns\x181 \x01(\bR\fleaveReturns\x12'\n" +
+	"\x0fkeeper_delivers\x182 \x01(\bR\x0ekeeperDelivers\"\xa0\x02\n" +
 	"\x05Offer\x12\x1c\n" +
 	"\tsuccessor\x18\x01 \x01(\tR\tsuccessor\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\tR\x02by\x12\x19\n" +

@@ -225,6 +225,12 @@ func (ds *Deliveries) Undelivered(ctx context.Context, v *roomview.View) int {
 	return len(ds.undelivered(ctx, v))
 }
 
+// HoldsUndelivered reports whether the device d has all the files that [Deliveries.Undelivered] counts.
+func (ds *Deliveries) HoldsUndelivered(ctx context.Context, v *roomview.View, d ordering.DeviceKey) bool {
+	isMissing := func(f sentFile) bool { return !slices.Contains(ds.holders.of(ctx, f.id), d) }
+	return !slices.ContainsFunc(ds.undelivered(ctx, v), isMissing)
+}
+
 // Warnings returns warnings about the undelivered files in the given rooms.
 func (ds *Deliveries) Warnings(ctx context.Context, views []*roomview.View) (all []chat.Warning) {
 	for _, v := range views {

@@ -45,6 +45,15 @@ func (h *History) hasUndeliveredChange(ctx context.Context, r *replica.Room, las
 	return false
 }
 
+// keeperDelivers returns the value of [chat.Room.KeeperDelivers]. A keeper of any group stays on, and so also delivers in its
+// owner's other rooms.
+func (h *History) keeperDelivers(ctx context.Context, v *roomview.View) bool {
+	return slices.ContainsFunc(v.OwnDevicesInSync(), func(d ordering.DeviceKey) bool {
+		isKeptByDevice := func(r *replica.Room) bool { return r.View().Inside() && r.View().IsKeeper(d) }
+		return slices.ContainsFunc(h.rooms.All(), isKeptByDevice) && h.cache.Deliveries.HoldsUndelivered(ctx, v, d)
+	})
+}
+
 // addChangeDelivery notes in m if the user's newest edit or deletion of it is known to have reached no other member. That is
 // not known while a phone is connected here, or if phones are the only audience, because a phone does not confirm a change.
 func (h *History) addChangeDelivery(ctx context.Context, r *replica.Room, m *chat.Message, of *storage.Row) {

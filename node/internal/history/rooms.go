@@ -77,6 +77,7 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 		return h.forPhones(ctx, r, v, c)
 	}
 	c.UndeliveredFiles = h.cache.Deliveries.Undelivered(ctx, v)
+	c.KeeperDelivers = h.keeperDelivers(ctx, v)
 	total, unread, err := h.host.Store.Counts(ctx, r.ID)
 	if unread == storage.MaxUnread && c.State != chat.Joining {
 		unread, err = h.host.Store.Unread(ctx, r.ID, chat.MaxUnread)

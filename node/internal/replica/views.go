@@ -259,7 +259,8 @@ func affectsAllLines(old, v *roomview.View) bool {
 
 // sameSummary reports whether old and v give readers, including phone users, the same summary of the room.
 func sameSummary(old, v *roomview.View) bool {
-	return v.Room.Equal(&old.Room) && v.Removed == old.Removed && v.SameForPhones(old)
+	sameOwnCopies := slices.Equal(v.OwnDevicesInSync(), old.OwnDevicesInSync()) // see chat.Room.KeeperDelivers
+	return v.Room.Equal(&old.Room) && v.Removed == old.Removed && v.SameForPhones(old) && sameOwnCopies
 }
 
 // sameLastSeen reports whether both views have the same last-seen times of the absent members. It skips a large room, in

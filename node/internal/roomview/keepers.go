@@ -29,6 +29,17 @@ func (v *View) HasKeeper() bool {
 // IsKeptHere reports whether this device is a keeper of the group.
 func (v *View) IsKeptHere() bool { return v.IsKeeper(v.Origin.Device) && v.Inside() }
 
+// OwnDevicesInSync returns the local person's other devices that are connected members, and have every entry of this device.
+func (v *View) OwnDevicesInSync() (list []ordering.DeviceKey) {
+	held := v.HeldBy[v.Origin]
+	for _, d := range v.Connected {
+		if v.Member[d] && held[d] >= v.OwnSeq && v.HasSameOwner(d) {
+			list = append(list, d)
+		}
+	}
+	return list
+}
+
 // MayHoldDirect reports whether the members use the mailbox of the keeper d. That mailbox learns who writes to whom, so
 // an administrator must have given d a role.
 func (v *View) MayHoldDirect(d ordering.DeviceKey) bool {
