@@ -197,6 +197,9 @@ func (c *Cache) mayCarry(f attachment) bool {
 	if v.Member[author] && author != c.host.Device {
 		others--
 	}
+	if v.Room.Waiting.Reason == chat.WaitConsent { // the recipient of a request is not a member yet
+		others++
+	}
 	isNeeded := others > 0 || v.IsKeptHere() || v.HasLeft(author) || len(v.Leavers) > 0
 	// A block must not keep a file from the other members of a group.
 	isForGroup := others > 0 && !v.Private() && !v.Leaving
