@@ -42,6 +42,9 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.Change.Overruled = row.TS > admittedAt
 	}
 	addAdminAction(v, &m, &row)
+	if m.Kind == chat.KindSettles || m.Kind == chat.KindUnsettled {
+		h.nameSettler(ctx, r, &m, &row)
+	}
 	if m.Kind.SetsValue() && !m.Change.Overruled {
 		m.Change.Overruled = slices.Contains(v.Overruled, row.ID) || h.standsBehindWinner(ctx, r, &m, &row)
 	}
@@ -210,6 +213,18 @@ func addAdminAction(v *roomview.View, m *chat.Message, row *storage.Row) {
 			// A known action has no effect, often because it repeats a decision. A newer version would show no more.
 			m.Hidden = entrytext.KindOf(row.Kind, row.Deed) != chat.KindUnknown
 		}
+	}
+}
+
+// nameSettler makes a decision about a designated voter name the computer, if the person's name alone could mean another one.
+func (h *History) nameSettler(ctx context.Context, r *replica.Room, m *chat.Message, row *storage.Row) {
+	e, _, err := h.host.Store.Entry(ctx, r.ID, row.ID)
+	if err != nil {
+		return // the line keeps the name that its author gave
+	}
+	decision, _ := entrytext.DecisionIn(e)
+	if v, d := r.View(), decision.Device; len(v.DevicesWith(d)) > 1 || v.HasSameOwner(d) {
+		m.Change.Who = v.ComputerOf(d)
 	}
 }
 

@@ -307,7 +307,7 @@ func (g *Registry) NameOf(d ordering.DeviceKey) string {
 
 // Keeper describes the member who offers a mailbox in the groups that they keep going.
 type Keeper struct {
-	Title       string
+	Title       string           // the person's title, which names none of their devices
 	MailboxName string           // the mailbox's node id
 	Groups      []*roomview.View // includes the groups that this device is no longer in
 }
@@ -318,7 +318,7 @@ func (g *Registry) KeeperOf(d ordering.DeviceKey) (k Keeper, isKeepers bool) {
 		v := r.View()
 		for member, link := range v.LastKeeperMailboxes() {
 			if link.Node.Device == d {
-				k.Title = cmp.Or(k.Title, v.TitleOf(member))
+				k.Title = cmp.Or(k.Title, v.TitleOf(v.FirstOf(member)))
 				k.MailboxName = cmp.Or(k.MailboxName, naming.Shown(link.Username, "?"))
 				k.Groups = append(k.Groups, v)
 			}
