@@ -43,7 +43,8 @@ type Tracker struct {
 	silent map[ordering.DeviceKey]time.Time // when each unresponsive member fell silent
 	Merges []chat.Merge
 
-	forwarded map[ordering.DeviceKey]time.Time // see Forwarded
+	forwarded      map[ordering.DeviceKey]time.Time // see Forwarded
+	forwardedShown map[ordering.DeviceKey]time.Time // the result of Forwarded; nil if that is outdated
 
 	wrote      map[ordering.DeviceKey]time.Time // the latest date on each device's entries, to the minute
 	wroteShown map[ordering.DeviceKey]time.Time // the result of Wrote; nil if that is outdated
@@ -146,8 +147,17 @@ func (s *Tracker) Seen() map[ordering.DeviceKey]time.Time {
 	return seen
 }
 
-// Forwarded returns when an entry of each device last arrived while that device was not connected.
-func (s *Tracker) Forwarded() map[ordering.DeviceKey]time.Time { return maps.Clone(s.forwarded) }
+// Forwarded returns when an entry of each device last arrived while that device was not connected, to forwardedPrecision. The caller
+// must not change the result.
+func (s *Tracker) Forwarded() map[ordering.DeviceKey]time.Time {
+	if s.forwardedShown == nil {
+		s.forwardedShown = maps.Clone(s.forwarded)
+	}
+	return s.forwardedShown
+}
+
+// forwardedPrecision spares a busy room a copy of the dates for each entry.
+const forwardedPrecision = 10 * time.Second
 
 // Connected notes that a member has connected.
 func (s *Tracker) Connected(now time.Time, d ordering.DeviceKey) { s.back[d] = now }
@@ -168,8 +178,10 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 			}
 			continue
 		}
-		if _, isConnected := s.back[e.Origin.Device]; !isConnected {
+		_, isConnected := s.back[e.Origin.Device]
+		if !isConnected && now.Sub(s.forwarded[e.Origin.Device]) >= forwardedPrecision {
 			s.forwarded[e.Origin.Device] = now
+			s.forwardedShown = nil
 		}
 		s.resumed(now, e.Origin.Device)
 		late := e.TS <= s.old && !s.steady(now, e.Origin.Device)
