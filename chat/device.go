@@ -18,7 +18,8 @@ type Device struct {
 	Self   bool
 	Online bool
 	Linked time.Time // zero for a device that was never linked, or that this node knows only from a group
-	// Groups says how many of the user's groups the device has fetched, as far as this node knows.
+	// Groups says how many of the user's groups and notes the device has fetched, as far as this node knows. For this device,
+	// Want also counts the direct conversations that are still loading.
 	Groups Progress
 }
 

@@ -245,3 +245,37 @@ func TestWarningOfALostComputerEndsWhenALaterSuccessorInvitesIt(t *testing.T) {
 		}
 	})
 }
+
+func TestWarningOfALostComputerStaysWhenItsFinderReplacesIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		lost, bob := all[0], all[1]
+		direct, _ := lost.writeTo("Bob", "hello")
+		bob.untilDirect(direct, chat.WaitRequest, "hello")
+		bob.succeeds(bob.AnswerRequest(t.Context(), direct, true))
+		bob.continues("Ana")
+		time.Sleep(meetingTime)
+		finders := lost.linkNew("finders")
+		finders.untilInside(direct)
+		finders.succeeds(finders.RemoveDevice(t.Context(), lost.NodeID()))
+		bob.until("the lost computer is out", func() bool { return !bob.replicaOf(direct).View().Member[lost.device()] })
+		time.Sleep(meetingTime)
+		if _, isWarned := bob.warned(chat.WarnLeftBehind); !isWarned {
+			t.Error("Bob is no longer warned")
+		}
+	})
+}
+
+func TestMemberWhoHasYetToFollowGetsDirectMessages(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		bob, cid := all[1], all[2]
+		bob.continues("Ana")
+		direct, _ := bob.writeTo("Cid", "please follow")
+		cid.untilDirect(direct, chat.WaitRequest, "please follow")
+		_, err := bob.OpenDirect(t.Context(), "", "", "Ana")
+		wantCode(t, err, chat.CodeNotFound)
+	})
+}

@@ -24,10 +24,8 @@ func TestRestoredAuthorWhoMakesASecondOfferStillReturnsToTheFirstSuccessor(t *te
 
 		bob.restore(saved)
 		switchOn(bob)
-		second := bob.continues("Ana")
+		bob.continues("Ana")
 		switchOn(cid)
-		time.Sleep(meetingTime)
-		noError(t, bob.LeaveRoom(t.Context(), second.ID))
 		time.Sleep(meetingTime)
 		if room := bob.state(lobby); room.ID != first.ID || bob.listed() != 1 {
 			t.Fatalf("the name means %+v", room)
@@ -112,6 +110,31 @@ func TestReplacementThatTheOfferHasMissedIsNamedAsLeftOutAndNotAsRemoved(t *test
 		isBobsRemoval := func(m chat.Message) bool { return m.Kind == chat.KindRemoved && m.Sender == "Bob" }
 		if lines := must(bob.Page(t.Context(), chat.PageQuery{Room: lobby}))(t).Messages; slices.ContainsFunc(lines, isBobsRemoval) {
 			t.Errorf("the history is %+v", lines)
+		}
+	})
+}
+
+func TestFollowingARivalOfferEndsTheOwnOneAndALeftSuccessorIsNotOffered(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		ana.continues()
+		chosen := bob.continues()
+		cid.untilOffers(2)
+		must(ana.FollowRoom(t.Context(), lobby, chosen.ID))(t)
+		ana.untilState(chosen.ID, chat.Joined)
+		if offers := cid.untilOffers(1); offers[0].Successor != chosen.ID || ana.listed() != 1 {
+			t.Errorf("the offers are %+v, and Ana has %d rooms", offers, ana.listed())
+		}
+
+		own := cid.continues()
+		cid.tell("keeps the room in use")
+		must(cid.FollowRoom(t.Context(), own.ID, chosen.ID))(t)
+		cid.untilState(chosen.ID, chat.Joined)
+		noError(t, cid.LeaveRoom(t.Context(), chosen.ID))
+		if offers := cid.state(own.ID).Offers; len(offers) > 0 {
+			t.Errorf("Cid is offered %+v", offers)
 		}
 	})
 }

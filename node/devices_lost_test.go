@@ -84,3 +84,35 @@ func TestDeviceWhoseInviterWasUnlinkedIsToldToAskForANewInvite(t *testing.T) {
 		}
 	})
 }
+
+func TestDeviceThatHasNeverMetItsRemoverStaysListedAndIsRemovedWhenItConnects(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Gil", "Ivy")
+		gil, first := all[0], all[1]
+		second := first.linkNew("second")
+		time.Sleep(meetingTime)
+		switchOff(second)
+		third := first.linkNew("third")
+		time.Sleep(meetingTime)
+		switchOff(first)
+		wantCode(t, third.RemoveDevice(t.Context(), "second"), chat.CodeForbidden)
+		if devices := must(third.Devices(t.Context()))(t); len(devices) != 3 {
+			t.Errorf("the devices are %+v", devices)
+		}
+		switchOn(second)
+		gil.until("the device is out", func() bool { return !gil.replicaOf(lobby).View().Member[second.device()] })
+	})
+}
+
+func TestProgressOfANewDeviceIncludesTheNotes(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		first := acquainted(t, "Gil", "Ivy")[1]
+		first.writeTo("Ivy", "a note")
+		first.linkNew("second")
+		first.until("the device has both rooms", func() bool {
+			return must(first.Devices(t.Context()))(t)[1].Groups == chat.Progress{Have: 2, Want: 2}
+		})
+	})
+}

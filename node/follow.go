@@ -18,6 +18,7 @@ import (
 	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // This file follows a room to its successor, and keeps the two together (docs/protocol/continuing.md#following).
@@ -62,9 +63,9 @@ func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Of
 	if successor != nil && !isOffered(v, successor.View()) {
 		return chat.Room{}, chat.Errorf(chat.CodeForbidden, "The offer names a room that somebody else has created.")
 	}
-	for _, id := range v.Followed { // nobody may ever answer for an offer that the user has followed before
-		if other := n.rooms.Room(id); other != nil && other != successor && other.View().Meta.State == string(chat.Joining) {
-			if err := n.LeaveRoom(ctx, id.String()); err != nil {
+	for _, id := range v.Followed {
+		if rival := n.rooms.Room(id); rival != nil && rival != successor {
+			if err := n.giveUpRival(ctx, old, rival); err != nil {
 				return chat.Room{}, err
 			}
 		}
@@ -76,6 +77,23 @@ func (n *Node) follow(ctx context.Context, old *replica.Room, offer *roomview.Of
 		return chat.Room{}, err
 	}
 	return n.link(ctx, old, n.rooms.Room(offer.Successor), offer)
+}
+
+// giveUpRival ends the user's earlier choice of a successor of old, when they follow another offer. It leaves that room if it is
+// unused, because nobody may ever answer there. Otherwise it only withdraws this device's offer, which may include other computers.
+func (n *Node) giveUpRival(ctx context.Context, old, rival *replica.Room) error {
+	rows, err := n.host.Store.Since(ctx, rival.ID, 0, chat.MaxPage)
+	if err != nil {
+		return err
+	}
+	hasMessages := len(rows) == chat.MaxPage || slices.ContainsFunc(rows, func(row storage.Row) bool { return row.Kind.Said() })
+	if rival.View().Meta.State == string(chat.Joining) || n.isAloneIn(rival.View()) && !hasMessages {
+		return n.LeaveRoom(ctx, rival.ID.String())
+	}
+	if own := old.View().OfferOf(rival.ID, n.host.Device); own != nil && !own.IsWithdrawn && old.View().Inside() {
+		return n.withdrawOffer(ctx, old, own)
+	}
+	return nil
 }
 
 // followAgain repeats the user's choice of a successor, which a restored backup has forgotten. It does not wait for the result.
@@ -239,8 +257,13 @@ func (n *Node) awaitsConnectedMember(successor *roomview.View) bool {
 
 // withJoinedIncluded returns a copy of the offers in old. Once this device has joined a successor by an invite, its offer
 // includes this device and all other members of that successor. The offer of a successor that has removed this device excludes it.
+// That of a successor which this device has joined and left is omitted.
 func (n *Node) withJoinedIncluded(old *roomview.View, offers []chat.Offer) []chat.Offer {
-	offers = slices.Clone(offers)
+	offers = slices.DeleteFunc(slices.Clone(offers), func(o chat.Offer) bool {
+		id, _ := devicebook.ID(o.Successor)
+		successor := n.rooms.Room(id)
+		return successor != nil && successor.View().IsLeft() && successor.View().HasLeft(n.host.Device)
+	})
 	for i := range offers {
 		o := &offers[i]
 		id, _ := devicebook.ID(o.Successor)

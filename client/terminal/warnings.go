@@ -100,7 +100,8 @@ func computerWarning(w chat.Warning) (message, hint string) {
 	case chat.WarnTwin:
 		message = "A copy or restored backup of this node's data is also running, " +
 			"on another computer or in another directory. Members can connect to only one of the two nodes at a time."
-		hint = "Stop the node that you no longer need, and never start it again."
+		hint = "Stop the node that you no longer need, and never start it again. " +
+			"First copy any message on it that is undelivered, and send it again from the other node."
 		return message, hint
 	}
 	return unknownWarning(w)

@@ -171,15 +171,19 @@ func warnLastAdmin(env command.Env, room *chat.Room, asks bool) {
 		"To make somebody else an administrator first: tertulia members promote %.12s MEMBER", room.ID))
 }
 
-// confirmLeaving prompts for confirmation, and returns an error unless the user agrees.
 func confirmLeaving(ctx context.Context, env command.Env) error {
-	fmt.Fprint(env.Err, "Leave anyway? [y/N] ")
+	return confirm(ctx, env, "Leave anyway?", "You are still in the room.")
+}
+
+// confirm asks a question. Unless the user agrees, it returns an error that ends with the sentence otherwise.
+func confirm(ctx context.Context, env command.Env, question, otherwise string) error {
+	fmt.Fprint(env.Err, question+" [y/N] ")
 	answer, err := command.ReadLine(ctx, env.In)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return err
 	}
 	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(answer)) {
-		return chat.Errorf(chat.CodeConflict, "Cancelled. You are still in the room.")
+		return chat.Errorf(chat.CodeConflict, "Cancelled. %s", otherwise)
 	}
 	return nil
 }

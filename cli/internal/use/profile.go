@@ -14,6 +14,7 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/internal/locale/zone"
+	"tertulia/internal/view/roster"
 )
 
 func devicesCommand(env command.Env) *cobra.Command {
@@ -93,6 +94,16 @@ func deviceRemoveCommand(env command.Env) *cobra.Command {
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		devices, _ := c.Devices(ctx) // a missing warning must not prevent the removal
+		if roster.IsStillLoading(devices) {
+			env.Tell("This device is still loading rooms.",
+				"What only the other device has, such as the rest of your notes, can no longer arrive after the removal.")
+			if command.IsTerminal(env.In) && command.IsTerminal(env.Err) {
+				if err := confirm(ctx, env, "Remove it anyway?", "The device is still linked."); err != nil {
+					return err
+				}
+			}
+		}
 		err := c.RemoveDevice(ctx, args[0])
 		if err == nil {
 			env.Tell(terminal.Escape(args[0])+" has been removed from your rooms. "+
@@ -114,7 +125,7 @@ func deviceWords(d chat.Device) string {
 		state += ", linked on " + zone.Local(d.Linked).Format(time.DateOnly)
 	}
 	if !d.Linked.IsZero() && d.Groups.Have < d.Groups.Want {
-		state += fmt.Sprintf(", groups so far: %d of %d", d.Groups.Have, d.Groups.Want)
+		state += fmt.Sprintf(", rooms so far: %d of %d", d.Groups.Have, d.Groups.Want)
 	}
 	return fmt.Sprintf("%-18s %s", terminal.Escape(d.Name), state)
 }

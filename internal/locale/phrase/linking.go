@@ -2,7 +2,8 @@ package phrase
 
 // Linking two computers on one network, and the progress of the new one.
 const (
-	DeviceGroups       = "groups so far: {{.Have}} of {{.Want}}"
+	DeviceIncomplete   = "This computer is still loading conversations. What only the other device has, such as the rest of your notes, can no longer arrive after the removal."
+	DeviceGroups       = "conversations so far: {{.Have}} of {{.Want}}"
 	DeviceNearby       = "On the same network you need not copy the code: both computers show a number to compare."
 	DeviceFound        = "{{.Name}}, on this network"
 	DeviceCompare      = "Compare"

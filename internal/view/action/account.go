@@ -8,6 +8,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/roster"
 )
 
 // AccountMenu opens the actions that concern no room.
@@ -56,7 +57,7 @@ func (s Set) devices(ctx context.Context) (*Dialog, error) {
 		Live:  true,
 	}
 	for _, device := range devices {
-		d.Items = append(d.Items, s.Device(device))
+		d.Items = append(d.Items, s.Device(device, devices))
 	}
 	view, err := s.Node.View(ctx)
 	if err != nil {
@@ -80,8 +81,8 @@ func (s Set) devices(ctx context.Context) (*Dialog, error) {
 	return d, nil
 }
 
-// Device describes one of the reader's devices. Unless it is this device, its dialog removes it.
-func (s Set) Device(device chat.Device) Action {
+// Device describes one of all the reader's devices. Unless it is this device, its dialog removes it.
+func (s Set) Device(device chat.Device, all []chat.Device) Action {
 	a := Action{
 		ID:    device.PeerID,
 		Label: markup.VisibleLine(device.Name),
@@ -101,6 +102,9 @@ func (s Set) Device(device chat.Device) Action {
 	title := s.Lang.Tr(phrase.DeviceRemove, named(device.Name))
 	remove := func(ctx context.Context) error { return s.Node.RemoveDevice(ctx, device.PeerID) }
 	a.Dialog = s.confirm(title, s.Lang.Tr(phrase.DeviceRemoveSure), phrase.Remove, remove)
+	if roster.IsStillLoading(all) {
+		a.Dialog.Text = s.Lang.Tr(phrase.DeviceIncomplete) + " " + a.Dialog.Text
+	}
 	a.Dialog.Notes = []string{s.Lang.Tr(phrase.DeviceRemoveLate), s.Lang.Tr(phrase.DeviceRemoveAdmin)}
 	return a
 }

@@ -76,9 +76,12 @@ func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]C
 			b.addMembers(r, roster.Staying(members))
 		}
 	}
+	view, err := node.View(ctx)
+	if err == nil {
+		err = b.addMissed(ctx, node, &view)
+	}
 	all := slices.DeleteFunc(b.all, func(c Contact) bool { return b.out[c.ID] })
 	tagNamesakes(all)
-	view, err := node.View(ctx)
 	markLeftBehind(all, view.Warnings)
 	return all, err
 }
@@ -128,6 +131,23 @@ func (b *contactBook) addMembers(r *chat.Room, members []chat.Member) {
 			}
 		}
 	}
+}
+
+// addMissed adds the people whom an offer to continue a room has missed, so that the reader can invite them.
+func (b *contactBook) addMissed(ctx context.Context, node MembersNode, view *chat.View) error {
+	for _, w := range view.Warnings {
+		successor, isListed := roomtext.FindRoom(view.Rooms, w.RoomID)
+		if w.Kind != chat.WarnMissedMembers || !isListed || len(successor.Continues) == 0 {
+			continue
+		}
+		old := chat.Room{ID: successor.Continues[0], Name: successor.Name}
+		members, err := node.Members(ctx, old.ID)
+		if err != nil {
+			return err
+		}
+		b.addMembers(&old, slices.DeleteFunc(members, func(m chat.Member) bool { return !slices.Contains(w.Members, m.Title) }))
+	}
+	return nil
 }
 
 // tagNamesakes tags contacts that share a name with the first digits of their ids. Existing tags only

@@ -188,13 +188,16 @@ func (ds *Devices) Devices(context.Context) ([]chat.Device, error) {
 	return list, nil
 }
 
-// groupsAt counts the person's groups, and those that d has fetched. A device names its owner in a room once it has the history.
+// groupsAt counts the person's groups and notes, and those that d has fetched. On this device, it also counts the direct conversations
+// that are still loading. A device names its owner in a room once it has the history.
 func (ds *Devices) groupsAt(d ordering.DeviceKey) (groups chat.Progress) {
 	for _, r := range ds.rooms.All() {
 		v := r.View()
 		isCurrent := isStaying(v) || v.Room.State == chat.Joining && !v.Leaving
-		isListedGroup := !v.Private() && !v.IsContinued() && !r.IsArchive()
-		if !isCurrent || !isListedGroup {
+		isLoadingHere := d == ds.host.Device && v.Room.Waiting.Reason == chat.WaitHistory
+		isOwnNotes := v.Pair.Kind == chat.Notes && v.Authors.IsOwnDevice(ds.host.Device, v.Pair.Own)
+		isCounted := !v.Private() || isLoadingHere || isOwnNotes
+		if !isCurrent || !isCounted || v.IsContinued() || r.IsArchive() {
 			continue
 		}
 		groups.Want++

@@ -103,14 +103,16 @@ func (ds *Devices) recallRemovals(ctx context.Context) (errs error) {
 }
 
 // knownOnlyFromGroups returns the members of the person's groups that have the person's key, and are missing from the book. Another
-// device has linked them since the backup from which this one is restored, or since the two last met.
+// device has linked them since the backup from which this one is restored, or since the two last met. The result also has the
+// unlinked devices that stay members, because this device lacks their consent.
 func (ds *Devices) knownOnlyFromGroups() (found []devicebook.Device) {
 	book := ds.Book()
 	for _, r := range ds.groups() {
 		v := r.View()
 		for _, m := range v.Members {
 			d := m.Device
-			isKnown := book.NameOf(d) != "" || book.WasRemoved(d) || ds.host.Unlinked.Has(d)
+			_, mayRemove := book.Consent(d, ds.host.Device)
+			isKnown := book.NameOf(d) != "" || book.WasRemoved(d) && mayRemove || ds.host.Unlinked.Has(d)
 			isListed := slices.ContainsFunc(found, func(other devicebook.Device) bool { return other.Key == d })
 			isCurrent := v.Member[d] && !v.IsContinued()
 			if isCurrent && v.HasSameOwner(d) && !isKnown && !isListed {

@@ -53,6 +53,17 @@ func (ds *Devices) RemoveDevice(ctx context.Context, device string) error {
 	return ds.checkJoinedEverywhere(found[0].Name)
 }
 
+// takeConsent stores the consent among the facts of an unlinked device d, which this device needs in order to remove d from the rooms.
+func (ds *Devices) takeConsent(ctx context.Context, d ordering.DeviceKey, facts []wire.Fact) error {
+	theirs := devicebook.Book{}
+	theirs.Merge(facts, ds.host.Now())
+	consent, isGiven := theirs.Consent(d, ds.host.Device)
+	if !isGiven {
+		return nil
+	}
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.KeepConsent(d, ds.host.Device, consent, now) })
+}
+
 // checkJoinedEverywhere returns an error that names the groups from which this device cannot remove an unlinked one yet,
 // because it awaits its own admission.
 func (ds *Devices) checkJoinedEverywhere(unlinked string) error {

@@ -521,6 +521,9 @@ func (ds *Devices) merge(ctx context.Context, from ordering.DeviceKey, facts []w
 func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.DevicesRequest) (reply wire.DevicesReply) {
 	switch {
 	case ds.Book().WasRemoved(d):
+		if err := ds.takeConsent(ctx, d, req.Facts); err != nil { // d forgets its book after the refusal below
+			return wire.DevicesReply{Refused: wire.RefusedBusy}
+		}
 		return wire.DevicesReply{Refused: wire.RefusedRemoved}
 	case req.Secret != "":
 		return ds.acceptLink(ctx, d, req)

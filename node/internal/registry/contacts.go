@@ -63,13 +63,13 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 	if ref != "" {
 		found.Room, err = g.FindOpen(ctx, ref)
 		if err == nil {
-			found.Key, found.Name, err = found.Room.View().PersonCalled(person)
+			found.Key, found.Name, err = g.personCalled(found.Room, person)
 		}
 		return found, err
 	}
 	var silent error // set if person names a member that has never written
 	for _, r := range g.Readable(ctx) {
-		key, name, err := r.View().PersonCalled(person)
+		key, name, err := g.personCalled(r, person)
 		// The partner of a direct conversation matches even if they have not written yet.
 		v := r.View()
 		isPartner := v.Room.With.ID == person || v.Room.With.Called() == person && !v.Over()

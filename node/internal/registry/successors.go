@@ -183,6 +183,23 @@ func (g *Registry) RemoverOf(v *roomview.View, d ordering.DeviceKey) string {
 	return v.TitleOf(remover)
 }
 
+// personCalled is like [roomview.View.PersonCalled]. In a successor, it also finds the members of the earlier room who have yet to
+// follow, or whom the offer has missed.
+func (g *Registry) personCalled(r *replica.Room, ref string) (ordering.PersonKey, string, error) {
+	key, name, err := r.View().PersonCalled(ref)
+	predecessors := g.Predecessors(r)
+	if chat.CodeOf(err) != chat.CodeNotFound || len(predecessors) == 0 || predecessors[0].View().IsLeft() {
+		return key, name, err
+	}
+	old := predecessors[0].View()
+	earlierKey, earlierName, earlierErr := old.PersonCalled(ref)
+	mayStillFollow := func(d ordering.DeviceKey) bool { return !old.Bars(d) && !r.View().Former(d) }
+	if earlierErr == nil && slices.ContainsFunc(old.MembersOf(earlierKey), mayStillFollow) {
+		return earlierKey, earlierName, nil
+	}
+	return key, name, err
+}
+
 // findPredecessor returns the room with the id or id prefix ref that a readable room continues, or nil.
 func (g *Registry) findPredecessor(ctx context.Context, ref string) *replica.Room {
 	if len(ref) < shortestPrefix {
@@ -200,6 +217,7 @@ func (g *Registry) findPredecessor(ctx context.Context, ref string) *replica.Roo
 
 // LeftBehindIn returns the devices in the room of v that another group has left behind since a time in Unix milliseconds, and has
 // not invited again. The other person's devices count as being in a direct conversation until they are unlinked.
+// The result includes the later devices of the same owners that are not in that group, because a finder may have linked them.
 func (g *Registry) LeftBehindIn(v *roomview.View, sinceMS int64) (devices []ordering.DeviceKey) {
 	for _, r := range g.All() {
 		old := r.View()
@@ -208,18 +226,29 @@ func (g *Registry) LeftBehindIn(v *roomview.View, sinceMS int64) (devices []orde
 			if offer == nil || offer.WallMS < sinceMS || successor == nil || id == v.Meta.ID {
 				continue
 			}
-			for _, d := range offer.Without {
-				owner, _ := old.OwnerOf(d)
-				mayJoin := !v.Former(d) && !g.Host.Unlinked.Has(d)
+			newest := g.Newest(successor).View()
+			for _, lost := range offer.Without {
+				owner, _ := old.OwnerOf(lost)
+				mayJoin := !v.Former(lost) && !g.Host.Unlinked.Has(lost)
 				isOfPartner := v.Pair.Kind == chat.Direct && owner.Person == v.Pair.Other && mayJoin
-				newest := g.Newest(successor).View()
-				isBack := newest.Inside() && newest.Member[d]
-				isInRoom := v.Member[d] || isOfPartner
-				if isInRoom && !isBack && !slices.Contains(devices, d) {
-					devices = append(devices, d)
+				suspects := linkedSince(v, owner.Person, offer.LostMS)
+				if v.Member[lost] || isOfPartner {
+					suspects = append(suspects, lost)
+				}
+				for _, d := range suspects {
+					isBack := newest.Inside() && newest.Member[d]
+					if !isBack && !slices.Contains(devices, d) {
+						devices = append(devices, d)
+					}
 				}
 			}
 		}
 	}
 	return devices
+}
+
+// linkedSince returns the other devices of a person that have joined the room of v after a time in Unix milliseconds, sorted.
+func linkedSince(v *roomview.View, p ordering.PersonKey, sinceMS int64) []ordering.DeviceKey {
+	isEarlier := func(d ordering.DeviceKey) bool { return d == v.Origin.Device || v.AdmittedAtMS[d] <= sinceMS }
+	return slices.SortedFunc(slices.Values(slices.DeleteFunc(v.MembersOf(p), isEarlier)), ordering.DeviceKey.Compare)
 }

@@ -72,7 +72,7 @@ func missedMembers(old, successor *roomview.View) (names []string) {
 	isKnownThere := func(d ordering.DeviceKey) bool { return successor.Member[d] || successor.Former(d) }
 	for _, m := range old.Legacy.Members {
 		d := m.Device
-		isGone := m.Former || old.HasDeparted(d) || old.Bars(d)
+		isGone := m.Former || old.HasDeparted(d) || old.Bars(d) || slices.Contains(old.Legacy.Guests, d)
 		if !isGone && !isKnownThere(d) && !slices.ContainsFunc(old.DevicesWith(d), isKnownThere) {
 			names = append(names, old.TitleOf(old.FirstOf(d)))
 		}

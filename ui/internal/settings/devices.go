@@ -56,7 +56,7 @@ func (d *Dialogs) ShowDevices() {
 		}
 		list.RemoveAll()
 		for _, device := range devices {
-			list.Add(d.deviceRow(device))
+			list.Add(d.deviceRow(device, devices))
 		}
 		needsNewKeys := len(devices) == 0 || slices.ContainsFunc(d.Shown.View.Rooms, isShutOut)
 		if needsNewKeys && d.StartAfresh != nil && !d.IsRemote() {
@@ -84,8 +84,8 @@ func (d *Dialogs) askToStartAfresh() {
 	}).Show()
 }
 
-func (d *Dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
-	a := d.Actions().Device(device)
+func (d *Dialogs) deviceRow(device chat.Device, all []chat.Device) fyne.CanvasObject {
+	a := d.Actions().Device(device, all)
 	row := kit.NewRow(sheets.RowWords(a), nil)
 	if a.Dialog == nil {
 		return row
