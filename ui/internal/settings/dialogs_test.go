@@ -155,8 +155,12 @@ func TestStoragePageShowsDatabaseConversionProgress(t *testing.T) {
 
 func TestLinkingIsTriedAgainOnceTheInternetSearchIsTurnedOn(t *testing.T) {
 	n, s := open(t)
-	s.Shown.View.Internet = chat.InternetUnasked
+	n.Mu.Lock()
+	n.State.Internet = chat.InternetUnasked
 	n.Fail = chat.Errorf(chat.CodeNotFound, "Your other device is not responding.")
+	n.Mu.Unlock()
+	n.Changed <- chat.Changes{Node: true}
+	s.Until("the state of the search", func() bool { return s.Shown.View.Internet == chat.InternetUnasked })
 	s.dialogs.AskLinkCode()
 	sheetstest.OnTop[*kit.Entry](s.Stage)[0].SetText(fakenode.DeviceCode)
 	s.Press(phrase.DeviceJoin)
