@@ -52,9 +52,10 @@ const (
 	LeaveReturns      = "Nobody else is known to have followed yet. You return to the conversation that you had before, with all of its computers, and an offer of yours is withdrawn. What you have written since is lost, so copy what you need first."
 	LeaveFollowing    = "You stop following, and return to the earlier conversation."
 
-	InviteSuccessor = "New members can read the messages since the conversation was continued, and on a phone also the earlier ones."
-	WaitWithdrawn   = "The offer has been withdrawn. Unless another member has followed it, leave this conversation to return to the earlier one."
-	WaitFollower    = "You can write here as soon as your computer meets somebody who has already followed to the new conversation. To return to the earlier one instead, leave this conversation."
-	CardEarlier     = "This was still open when the conversation was continued, and can no longer be used."
-	ExportParts     = "The earlier parts of the conversation have signatures of their own, and are in files beside this one."
+	InviteSuccessor    = "New members can read the messages since the conversation was continued, and on a phone also the earlier ones."
+	RemovedButIncluded = "This computer was removed here, but the offer to continue includes it. Follow the offer to go on."
+	WaitWithdrawn      = "The offer has been withdrawn. Unless another member has followed it, leave this conversation to return to the earlier one."
+	WaitFollower       = "You can write here as soon as your computer meets somebody who has already followed to the new conversation. To return to the earlier one instead, leave this conversation."
+	CardEarlier        = "This was still open when the conversation was continued, and can no longer be used."
+	ExportParts        = "The earlier parts of the conversation have signatures of their own, and are in files beside this one."
 )

@@ -254,6 +254,9 @@ func RoomWaiting(r *chat.Room) string {
 	if IsHeldByBlock(r) {
 		return "Your last message, edit or deletion is not delivered while the block lasts. " + Waiting(r.ID, r.Waiting)
 	}
+	if MayFollowAfterRemoval(r) {
+		return "This computer was removed here, but the offer to continue the room includes it."
+	}
 	hasEnded := r.Waiting.Reason == chat.WaitRemoved || r.Waiting.Reason == chat.WaitOver
 	if hasEnded && isUnconfirmed(r.Last) {
 		return "Your last message may not have arrived. " + Waiting(r.ID, r.Waiting)
@@ -311,6 +314,12 @@ const LeftOut = "Members who have followed the offer get no messages from this c
 func IsLeftOut(r *chat.Room) bool {
 	mayFollow := func(o chat.Offer) bool { return o.Included || o.FollowOn != "" }
 	return len(r.Offers) > 0 && len(r.Continues) == 0 && !slices.ContainsFunc(r.Offers, mayFollow)
+}
+
+// MayFollowAfterRemoval reports whether this computer was removed from r, and an offer includes it all the same.
+func MayFollowAfterRemoval(r *chat.Room) bool {
+	isIncluded := slices.ContainsFunc(r.Offers, func(o chat.Offer) bool { return o.Included })
+	return r.Waiting.Reason == chat.WaitRemoved && isIncluded && len(r.Continues) == 0
 }
 
 // IsHeldByBlock reports whether the user has blocked the other person of r, who lacks a message, a file or a change of the user.

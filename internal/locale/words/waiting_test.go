@@ -55,3 +55,10 @@ func TestOfferNamesEverybodyWhoIsLeftOut(t *testing.T) {
 		t.Errorf("it says %q", got)
 	}
 }
+
+func TestRemovedComputerThatAnOfferIncludesIsNotSentToItsRemover(t *testing.T) {
+	r := chat.Room{Waiting: chat.Waiting{Reason: chat.WaitRemoved, Members: []string{"Ana"}}, Offers: []chat.Offer{{Included: true}}}
+	if got := RoomWaiting(&r); strings.Contains(got, "Ana") || !strings.Contains(got, "offer") {
+		t.Errorf("it says %q", got)
+	}
+}

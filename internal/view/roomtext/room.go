@@ -119,6 +119,8 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 	switch {
 	case !ok:
 		text = phrase.WaitNoInvite
+	case words.MayFollowAfterRemoval(r):
+		text = phrase.RemovedButIncluded
 	case r.Waiting.Unlinked:
 		text = phrase.DeviceGone
 	case text == phrase.WaitRemoved && r.Waiting.Removed && r.Private():
