@@ -120,7 +120,9 @@ func (ds *Devices) Removed() bool {
 	// The removal reaches the other rooms only when their members are online.
 	isNewer := func(v *roomview.View) bool {
 		isOnlyDevice := len(v.DevicesWith(ds.host.Device)) <= 1
-		return v.Inside() && !v.Private() && isOnlyDevice && v.AdmittedAtMS[ds.host.Device] >= unlinkedMS
+		isOwnGroup := v.Inside() && !v.Private()
+		hasJoinedSince := v.AdmittedAtMS[ds.host.Device] >= unlinkedMS
+		return isOwnGroup && isOnlyDevice && hasJoinedSince
 	}
 	return isUnlinked && ds.countRooms(isNewer) == 0
 }

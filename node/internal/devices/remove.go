@@ -53,7 +53,8 @@ func (ds *Devices) RemoveDevice(ctx context.Context, device string) error {
 	return ds.checkJoinedEverywhere(found[0].Name)
 }
 
-// takeConsent stores the consent among the facts of an unlinked device d, which this device needs in order to remove d from the rooms.
+// takeConsent looks in the facts that the unlinked device d has sent for d's consent to its removal, and stores that consent. This
+// device cannot remove d from the rooms without it.
 func (ds *Devices) takeConsent(ctx context.Context, d ordering.DeviceKey, facts []wire.Fact) error {
 	theirs := devicebook.Book{}
 	theirs.Merge(facts, ds.host.Now())

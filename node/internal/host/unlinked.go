@@ -33,7 +33,7 @@ func (u *Unlinked) Set(devices map[ordering.DeviceKey]Unlinking) { u.devices.Sto
 // Has reports whether d is in the set, which may be nil.
 func (u *Unlinked) Has(d ordering.DeviceKey) bool { return u.Of(d) != Unlinking{} }
 
-// Of returns since when d is in the set, which may be nil.
+// Of returns the unlinking of d, or the zero value if d still counts as its owner's device. u may be nil.
 func (u *Unlinked) Of(d ordering.DeviceKey) Unlinking {
 	if u == nil {
 		return Unlinking{}

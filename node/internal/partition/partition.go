@@ -156,7 +156,8 @@ func (s *Tracker) Forwarded() map[ordering.DeviceKey]time.Time {
 	return s.forwardedShown
 }
 
-// forwardedPrecision spares a busy room a copy of the dates for each entry.
+// forwardedPrecision is the least interval between two updates of a device's date in Tracker.Forwarded. Each update makes the
+// next call copy the whole map.
 const forwardedPrecision = 10 * time.Second
 
 // Connected notes that a member has connected.

@@ -35,7 +35,7 @@ func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]host.Unlinking {
 	return unlinked
 }
 
-// IsVictim returns the value of [host.Unlinked.IsVictim].
+// IsVictim reports whether a thief has unlinked this device, and a group has gone on with this device.
 func (g *Registry) IsVictim() bool {
 	return slices.ContainsFunc(g.All(), func(r *replica.Room) bool {
 		return slices.Contains(g.unlinkedByThief(r.View()), g.Host.Device)

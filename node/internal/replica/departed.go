@@ -121,7 +121,7 @@ func (ks *keys) withholds(id ordering.KeyID, d ordering.DeviceKey) bool {
 	return hasLeft && first >= 0 && ks.Grants[first].At.TS > leftAt
 }
 
-// admissionDates returns the value of [roomview.View.AdmittedAtMS].
+// admissionDates returns when each current member was admitted, in Unix milliseconds.
 func admissionDates(g *dag.Graph, members []dag.Member) map[ordering.DeviceKey]int64 {
 	dates := make(map[ordering.DeviceKey]int64)
 	for _, m := range members {
@@ -132,7 +132,7 @@ func admissionDates(g *dag.Graph, members []dag.Member) map[ordering.DeviceKey]i
 	return dates
 }
 
-// removers returns the value of [roomview.View.Removers].
+// removers maps each removed device to the device that has removed it.
 func removers(g *dag.Graph, members []dag.Member) map[ordering.DeviceKey]ordering.DeviceKey {
 	authors := make(map[ordering.DeviceKey]ordering.DeviceKey)
 	for _, m := range members {
