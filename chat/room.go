@@ -36,7 +36,7 @@ type Room struct {
 	Total       uint64 // messages on this node
 	FinalIndex  uint64
 	Waiting     Waiting  // why State is not Joined, or what is wrong in a Joined room
-	Forked      []string // people whose device has signed two different histories
+	Forked      []string // people whose device has signed two different histories, for a week after that is found
 	FirstUnread string   // ID of the oldest message that Unread counts, or ""
 	Readers     []Reader // other people's read positions, sorted by name
 	Typing      []Person // who is typing now, excluding the local user

@@ -79,6 +79,9 @@ func (n *Node) completeRoom(ctx context.Context, id ordering.RoomID, room *chat.
 	n.phones.Complete(ctx, id, room)
 	n.completeSuccessor(ctx, id, room)
 	n.nameKeepers(id, room)
+	if r := n.rooms.Room(id); r != nil && len(room.Forked) > 0 {
+		room.Forked = n.reporter.RecentlyForked(ctx, r.View())
+	}
 	room.VisibleHere = room.Settings.Nearby && room.MayInvite() && n.visibility.IsHere(id)
 	seemsOpen := room.State == chat.Joined && room.Waiting.Reason != chat.WaitRemoved
 	if seemsOpen && n.devices.Removed() {

@@ -453,3 +453,32 @@ func TestLeavingDuringARefetchReachesTheMembers(t *testing.T) {
 		ana.until("bob has left", func() bool { return ana.state(lobby).Members == 2 })
 	})
 }
+
+func TestWarningOfAForkEndsAfterAWeek(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := all[0], all[1], all[2]
+		time.Sleep(time.Minute)
+		switchOff(all...)
+		copied := cid.copyDir()
+		switchOn(ana, cid)
+		cid.untilFinal(cid.tell("by the original"))
+		switchOff(ana, cid)
+		cid.restore(copied)
+		cid.workAlone(func() { cid.tell("by the copy") })
+		switchOn(bob, cid)
+		time.Sleep(meetingTime)
+		switchOn(ana)
+		bob.untilWarned(chat.WarnFork)
+		if forked := bob.state(lobby).Forked; !slices.Equal(forked, []string{"Cid"}) {
+			t.Errorf("the summary names %q", forked)
+		}
+		switchOff(all...)
+		time.Sleep(8 * 24 * time.Hour)
+		switchOn(bob)
+		if _, isWarned := bob.warned(chat.WarnFork); isWarned || len(bob.state(lobby).Forked) > 0 {
+			t.Error("Bob is still warned")
+		}
+	})
+}

@@ -138,8 +138,8 @@ func trustWarning(w chat.Warning) (message, hint string) {
 	case chat.WarnFork:
 		message = fmt.Sprintf("Two computers are using the identity of %s, "+
 			"or one computer sent conflicting messages to different members. "+
-			"That node no longer takes part in ordering messages.", people)
-		hint = "If the data directory was copied, stop the node that uses the copy."
+			"The order keeps one version, and the messages of the other are posted again.", people)
+		hint = "If the data directory was copied, stop the node that uses the copy. After a restored backup, nothing needs to be done."
 		return message, hint
 	case chat.WarnStray:
 		message = fmt.Sprintf(

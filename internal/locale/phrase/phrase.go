@@ -404,7 +404,7 @@ const (
 	Class          = "Only admins invite people"
 	ClassAbout     = "For classes and large groups. Works best while an admin’s computer stays on."
 	Inviters       = "Only admins invite people here: {{.Names}}"
-	Forked         = "Somebody may be pretending to be {{.Names}}. Check with them in person."
+	Forked         = "Two computers have written as {{.Names}}, as happens after a copy or a restored backup. Ask in person whether both were theirs."
 	WaitRemoved    = "You were removed from this conversation. To come back, ask an admin for a new invite. If no admin is left, ask a member to continue the conversation and to invite you."
 	WaitRemovedBy  = "{{.Names}} removed you from this conversation. To come back, ask {{.Names}} for a new invite."
 	Unaccepted     = "You no longer exchange messages with the other members: {{.Names}} let you in, but lost the right to do so before they learned that you had joined. Ask another member for a new invite."

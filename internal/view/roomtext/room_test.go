@@ -43,7 +43,7 @@ func TestWaitingBannerAppearsOnlyForProblemsAffectingReader(t *testing.T) {
 		{"somebody is away", waits(chat.WaitReturn, "Carol", "Émile"), ""},
 		{"a former member has the vote", formerVoter,
 			"New messages get no final position: the order depends on a computer that is no longer in the conversation (Tom), unless a computer that is off has taken its place. " + phrase.RemovedVotersRepair},
-		{"two write as one", forked, `Somebody may be pretending to be B\u202eob. Check with them in person.`},
+		{"two write as one", forked, `Two computers have written as B\u202eob, as happens after a copy or a restored backup. Ask in person whether both were theirs.`},
 	} {
 		if got := WaitingText(locale.English, &c.room); got != c.want {
 			t.Errorf("%s:\n got %q\nwant %q", c.name, got, c.want)

@@ -142,3 +142,7 @@ const SettingPassedOffer = "passed-offer/"
 
 // SettingDrafts holds the drafts that the person's linked devices share, as a JSON workspace.Drafts.
 const SettingDrafts = "shared-drafts"
+
+// SettingForkReported is followed by a room id, "/" and an origin's tag. It holds the time at which this node first reported that
+// origin's fork, in Unix milliseconds.
+const SettingForkReported = "fork-reported/"

@@ -69,8 +69,8 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 	if w := v.Room.Waiting; w.Reason == chat.WaitSplit {
 		all = append(all, chat.Warning{Kind: chat.WarnSplit, Members: w.Members, Creator: v.RequireCreator("") == nil})
 	}
-	if len(v.Order.Forks) > 0 {
-		all = append(all, chat.Warning{Kind: chat.WarnFork, Members: slices.Compact(v.TitlesOf(v.Order.Forks))})
+	if names := rp.RecentlyForked(ctx, v); len(names) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnFork, Members: names})
 	}
 	names, ours := rp.takenNames(ctx, v)
 	if len(names) > 0 {
