@@ -23,8 +23,10 @@ type Warning struct {
 	OnlyFiles bool // WarnMailboxFull: messages are still accepted
 	// Admin reports that this node is an administrator and can fix the problem. It is set for
 	// WarnMailboxAway, WarnMailboxRestored and WarnNeedsMailbox.
-	Admin  bool
-	Member bool // WarnMailboxAway, WarnMailboxRestored: Members[0] is not a mailbox
+	Admin bool
+	// Member reports that Members[0] is not a mailbox, for WarnMailboxAway and WarnMailboxRestored. With WarnMailboxFull,
+	// Members[0] is the keeper whose computer runs the mailbox.
+	Member bool
 
 	// PeerID identifies Members[0], for WarnMailboxAway, WarnMailboxUnreached and WarnMailboxDropped.
 	PeerID string

@@ -173,3 +173,17 @@ func TestIdleRoomWarnsWhileRestoredMailboxAwaitsMembers(t *testing.T) {
 		ana.until("the warning is gone", func() bool { return !ana.isWarned(chat.WarnMailboxWaits, time.Now()) })
 	})
 }
+
+func TestFullMailboxOfAKeeperIsNamedAfterTheKeeper(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, _ := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "hello")
+		switchOn(bob)
+		(&rig{t: t, Node: ana.keeper.mailbox.node}).limitsTo(1)
+		bob.writeTo("Cid", "is there space?")
+		if w := bob.untilWarned(chat.WarnMailboxFull); !w.Member || !slices.Equal(w.Members, []string{"Ana"}) {
+			t.Errorf("Bob is warned: %+v", w)
+		}
+	})
+}

@@ -26,6 +26,7 @@ const (
 	ReachedChecking     = "Tertulia is checking whether other homes can reach this computer. Open this again in a minute to see the result."
 	ReachedNotByHotspot = "Members on a mobile hotspot cannot, because this network lets few connections through."
 	ReachedOnlyHere     = "Other homes cannot reach this computer."
+	KeeperFull          = "{{.Names}}’s computer has no space for more of this conversation. The rest arrives while you are both online."
 	KeeperComputer      = "{{.Name}}’s computer"
 	RemedyAtKeeper      = "This computer keeps the conversation going, so it also helps if its router forwards Tertulia’s port, or if the conversation has a mailbox."
 	KeeperUnsettled     = "Too few people are online together to make the order final. An admin can let this computer confirm the order, or add a mailbox."

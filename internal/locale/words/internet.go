@@ -12,7 +12,7 @@ const (
 	searchHint = "Start the nodes on both sides with --internet, " +
 		`or turn on "Find people over the internet" in the window's settings.`
 	// The command lacks the program's name, because the terminal would otherwise add this computer's --data to it.
-	newKeeper      = `another member's (run "rooms keep-going NAME on" there)`
+	newKeeper      = `one that keeps the group going (if none does, run "rooms keep-going NAME on" on another member's)`
 	existingKeeper = "the one that keeps the group going (it must be on, and reachable for both)"
 	thirdNode      = "connect through a third computer: " + newKeeper + ", a mailbox or a relay (--use-relay)."
 	detourHint     = "Switch to another network, or " + thirdNode

@@ -159,7 +159,10 @@ func movedHint(w chat.Warning) string {
 // fullMessage explains what a full mailbox rejects, why, and whether that keeps messages from becoming final.
 func fullMessage(w chat.Warning) string {
 	message := "This mailbox"
-	if len(w.Members) > 0 {
+	switch {
+	case w.Member:
+		message = "The mailbox on " + List(w.Members) + "'s computer"
+	case len(w.Members) > 0:
 		message = "The mailbox " + List(w.Members)
 	}
 	causes := map[chat.Shortage]string{
@@ -180,6 +183,9 @@ func fullMessage(w chat.Warning) string {
 
 // fullHint says what the owner of a full mailbox can do.
 func fullHint(w chat.Warning) string {
+	if w.Member && w.Shortage != chat.ShortOfDisk { // the limits of a keeper's mailbox cannot be changed
+		return "The rest is delivered while both of you are online."
+	}
 	who := "You"
 	where := ""
 	if len(w.Members) > 0 {

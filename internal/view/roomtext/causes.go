@@ -31,6 +31,8 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 		text = phrase.OldVoterHere
 	case w.Member && text == phrase.MailboxRestored:
 		text = phrase.SettlerRestored
+	case w.Member && text == phrase.MailboxFull:
+		text = phrase.KeeperFull
 	case w.OnlyFiles && text == phrase.MailboxFull:
 		text = phrase.MailboxFullFiles
 	}
@@ -59,7 +61,7 @@ func mailboxAdvice(lang locale.Language, w chat.Warning) (text string) {
 	switch {
 	case w.Kind == chat.WarnMailboxAway && !w.Member:
 		return " " + lang.Tr(phrase.MailboxMayHaveMoved)
-	case w.Kind != chat.WarnMailboxFull:
+	case w.Kind != chat.WarnMailboxFull || w.Member:
 		return ""
 	case w.Enough > 0:
 		text = " " + lang.Tr(phrase.MailboxFullStops)

@@ -126,6 +126,9 @@ func MailboxName(lang locale.Language, b chat.Mailbox) string {
 // have a mailbox.
 func mailboxFailureText(lang locale.Language, r *chat.Room) string {
 	if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
+		if keeper := r.Mailboxes[i].Keeper; keeper != "" {
+			return lang.Tr(phrase.KeeperFull, locale.Args{"Names": markup.VisibleLine(keeper)})
+		}
 		return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": MailboxName(lang, r.Mailboxes[i])})
 	}
 	if keeper := r.Mailboxes[0].Keeper; keeper != "" {

@@ -20,7 +20,7 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 	if !v.Inside() {
 		return nil
 	}
-	all = fullMailboxes(v)
+	all = rp.fullMailboxes(v)
 	admin := v.Private() || v.Room.Admin
 	explained := false // whether the only absent voter is a mailbox that has dropped the room
 	away, enough := v.VotersAway(v.Online)
@@ -65,7 +65,7 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 }
 
 // fullMailboxes returns a warning for each mailbox of a room that lacks space.
-func fullMailboxes(v *roomview.View) (all []chat.Warning) {
+func (rp *Reporter) fullMailboxes(v *roomview.View) (all []chat.Warning) {
 	stuck, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Online), func(d ordering.DeviceKey) bool {
 		return v.Space[d].Full == chat.FullForAll
 	}))
@@ -73,20 +73,27 @@ func fullMailboxes(v *roomview.View) (all []chat.Warning) {
 		if space := v.Space[b.Device]; space.Full != "" && !b.Former {
 			w := space.Warning(slices.ContainsFunc(stuck, func(o ordering.Origin) bool { return o.Device == b.Device }))
 			w.Members = []string{v.TitleOf(b.Device)}
+			if keeper, isKeepers := rp.rooms.KeeperOf(b.Device); isKeepers {
+				w.Members, w.Member = []string{keeper.Title}, true
+			}
 			all = append(all, w)
 		}
 	}
 	return all
 }
 
-// dropped returns the mailboxes of a room that are connected, and do not share it with this node.
+// dropped returns the mailboxes of a room that are connected, and do not share it with this node. It omits those of keepers, for
+// which the user has nothing to repair.
 func (rp *Reporter) dropped(v *roomview.View) (list []ordering.DeviceKey) {
 	if len(v.Room.Mailboxes) == 0 {
 		return nil
 	}
 	unaware := rp.host.Connections.Unaware(v.Meta.ID)
 	for _, b := range v.Mailboxes {
-		if _, connected := unaware[b.Device]; connected && !b.Former {
+		if _, connected := unaware[b.Device]; !connected || b.Former {
+			continue
+		}
+		if _, isKeepers := rp.rooms.KeeperOf(b.Device); !isKeepers || slices.Contains(v.Settlers, b.Device) {
 			list = append(list, b.Device)
 		}
 	}
