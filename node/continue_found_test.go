@@ -273,6 +273,10 @@ func TestMemberWhoHasYetToFollowGetsDirectMessages(t *testing.T) {
 		all := acquainted(t, "Ana", "Bob", "Cid")
 		bob, cid := all[1], all[2]
 		bob.continues("Ana")
+		members := must(bob.Members(t.Context(), lobby))(t)
+		if called := chat.MembersCalled(members, "Cid"); len(called) != 1 || len(called[0].People) != 1 || !called[0].People[0].Owner {
+			t.Errorf("the list of members offers no person to write to: %+v", called)
+		}
 		direct, _ := bob.writeTo("Cid", "please follow")
 		cid.untilDirect(direct, chat.WaitRequest, "please follow")
 		_, err := bob.OpenDirect(t.Context(), "", "", "Ana")

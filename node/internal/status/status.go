@@ -323,6 +323,9 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 		for _, a := range v.Authors[m.Device] {
 			c.People = append(c.People, rp.personOf(ctx, v, &a))
 		}
+		if owner, isExpected := v.Expected[m.Device]; isExpected && host.IsOwner(ctx) {
+			c.People = append(c.People, rp.personOf(ctx, v, &owner))
+		}
 		for _, p := range phones[m.Device] {
 			c.People = append(c.People, rp.personOf(ctx, v, &p.Author))
 		}
