@@ -106,6 +106,11 @@ func (n *Node) SetWaiting(name string, reason chat.WaitReason) {
 	n.change(name, func(r *room) { r.Waiting = chat.Waiting{Reason: reason} })
 }
 
+// SetOffers sets the offers to continue a room.
+func (n *Node) SetOffers(name string, offers ...chat.Offer) {
+	n.change(name, func(r *room) { r.Offers = offers })
+}
+
 // SetUnread sets a room's unread count.
 func (n *Node) SetUnread(name string, messages int) {
 	n.change(name, func(r *room) { r.Unread = messages })

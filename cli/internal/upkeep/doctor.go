@@ -272,11 +272,20 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 	rooms, _ := c.Rooms(ctx) // on error, stalled joins are not reported
 	x.examinePeers(&s, rooms, membersAmong(ctx, c, &s), ports)
 	x.examineWarnings(&s)
+	x.examineOffers(rooms)
 }
 
-// examineInternet reports the state of the search for members in other networks. A hindered search is only advice,
-// because the members may be reached in other ways.
-// examineInternet reports a fact about the search. A hint means that the search is hindered.
+// examineOffers reports the open offers to continue a room.
+func (x *examination) examineOffers(rooms []chat.Room) {
+	for i := range rooms {
+		if offers := terminal.OfferWords(&rooms[i]); offers != "" {
+			x.note("offer", rooms[i].Name+": "+offers, "")
+		}
+	}
+}
+
+// examineInternet reports a fact about the search for members in other networks. A hint means that the search is hindered.
+// That is only advice, because the members may be reached in other ways.
 func (x *examination) examineInternet(message, hint string) {
 	switch {
 	case hint != "":

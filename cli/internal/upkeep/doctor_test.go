@@ -174,3 +174,12 @@ func TestDoctorReportsJoinWithUnreachableInviters(t *testing.T) {
 		t.Errorf("%d: %s", status, out)
 	}
 }
+
+func TestDoctorMentionsAnOpenOffer(t *testing.T) {
+	n := apitest.New()
+	n.AddRoom("choir", chat.Joined)
+	n.SetOffers("choir", chat.Offer{By: "Eva", Included: true})
+	if _, out, _ := commands.Ask(t, n, "doctor"); !strings.Contains(out, "choir: Eva") || !strings.Contains(out, "rooms follow") {
+		t.Error(out)
+	}
+}
