@@ -167,6 +167,10 @@ func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
 	if err != nil {
 		return err
 	}
+	if m.Self && len(devices) > 1 {
+		return chat.Errorf(chat.CodeInvalid, "%q stands for all of your devices, including this one.", member).
+			WithHint("To remove one of the others, specify its node id; see `tertulia members ROOM --json`.")
+	}
 	if m.Self {
 		return chat.Errorf(chat.CodeInvalid, "This is your own device.").WithHint(
 			"To leave the room, use `tertulia rooms leave`.")

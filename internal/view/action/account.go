@@ -2,6 +2,7 @@ package action
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"tertulia/chat"
@@ -100,13 +101,30 @@ func (s Set) Device(device chat.Device, all []chat.Device) Action {
 	}
 	a.Below += s.groupsText(device)
 	title := s.Lang.Tr(phrase.DeviceRemove, named(device.Name))
-	remove := func(ctx context.Context) error { return s.Node.RemoveDevice(ctx, device.PeerID) }
-	a.Dialog = s.confirm(title, s.Lang.Tr(phrase.DeviceRemoveSure), phrase.Remove, remove)
+	remove := func(ctx context.Context, _ Values) (Result, error) { return s.removeDevice(ctx, device.PeerID, title) }
+	a.Dialog = &Dialog{Title: title, Text: s.Lang.Tr(phrase.DeviceRemoveSure), Submit: s.submit(phrase.Remove, remove)}
+	a.Dialog.Submit.Danger = true
 	if roster.IsStillLoading(all) {
 		a.Dialog.Text = s.Lang.Tr(phrase.DeviceIncomplete) + " " + a.Dialog.Text
 	}
 	a.Dialog.Notes = []string{s.Lang.Tr(phrase.DeviceRemoveLate), s.Lang.Tr(phrase.DeviceRemoveAdmin)}
 	return a
+}
+
+// removeDevice unlinks a device. If that succeeds only in part, a dialog with the given title says what remains, because the
+// removal cannot be repeated.
+func (s Set) removeDevice(ctx context.Context, peerID, title string) (Result, error) {
+	err := s.Node.RemoveDevice(ctx, peerID)
+	if err == nil {
+		return Result{}, nil
+	}
+	devices, listErr := s.Node.Devices(ctx)
+	isStillLinked := slices.ContainsFunc(devices, func(d chat.Device) bool { return d.PeerID == peerID })
+	if listErr != nil || isStillLinked {
+		return Result{}, err
+	}
+	message, hint := s.Lang.Explain(err)
+	return Result{Dialog: &Dialog{Title: title, Text: strings.TrimSpace(message + " " + hint)}}, nil
 }
 
 // groupsText returns the suffix for a linked device that lacks some of the reader's groups, or "".

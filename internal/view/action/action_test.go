@@ -256,3 +256,13 @@ func TestOwnPhoneCodeCanBeShownOnlyLocally(t *testing.T) {
 	r.Remote = true
 	r.refuses(r.AccountMenu(), nil, "phone", "show")
 }
+
+func TestPartialRemovalOfADeviceIsNotOfferedAgain(t *testing.T) {
+	r := newRig(t)
+	r.node.Fail = chat.Errorf(chat.CodeConflict, "It is still in your rooms.")
+	unlinked := chat.Device{Name: "old", PeerID: "no longer listed"}
+	d := r.follow(r.Device(unlinked, nil), nil, "submit").Dialog
+	if d == nil || d.Text != "It is still in your rooms." || d.Submit.Offered() {
+		t.Errorf("the dialog is %+v", d)
+	}
+}
