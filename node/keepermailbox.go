@@ -169,9 +169,17 @@ func (m *keeperMailbox) serve(ctx context.Context, groups []*replica.Room, usesI
 	return errs
 }
 
-// linkLabel returns the label of a group's link. It changes with each removal, so that a removed member cannot add more rooms.
+// linkLabel returns the label of a group's link. It changes whenever a device is removed or left behind, so that this device
+// cannot add more rooms.
 func linkLabel(r *replica.Room) string {
-	return fmt.Sprintf("%.16s-%d", r.ID, len(r.View().RemovalIDs))
+	v := r.View()
+	barred := 0
+	for d := range v.Member {
+		if v.Bars(d) {
+			barred++
+		}
+	}
+	return fmt.Sprintf("%.16s-%d-%d", r.ID, len(v.RemovalIDs), barred)
 }
 
 func (m *keeperMailbox) setUsers(groups []*replica.Room) {

@@ -47,7 +47,7 @@ func (n *Node) KeepGoing(ctx context.Context, o chat.KeepOptions) (chat.Keeping,
 	case o.On && !v.IsKeptHere():
 		err = r.AnnounceKeeping(ctx, roomview.KeepsWithoutMailbox)
 	case !o.On && v.IsKeptHere():
-		err = r.AnnounceKeeping(ctx, "")
+		err = n.endKeeping(ctx, r)
 	}
 	if err != nil {
 		return chat.Keeping{}, err
@@ -59,6 +59,19 @@ func (n *Node) KeepGoing(ctx context.Context, o chat.KeepOptions) (chat.Keeping,
 			WithCause(err).WithHint("It keeps trying. The log has the cause.")
 	}
 	return n.Keeping(ctx, r.ID.String())
+}
+
+// endKeeping withdraws this device's announcement in r. It begins with the rooms that r continues, which would renew it.
+func (n *Node) endKeeping(ctx context.Context, r *replica.Room) error {
+	for _, kept := range append(n.rooms.Predecessors(r), r) {
+		if !kept.View().IsKeptHere() {
+			continue
+		}
+		if err := kept.AnnounceKeeping(ctx, ""); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // settleAsKeeper gives this device the vote that o asks for, or takes that vote away when the keeping ends.
@@ -148,12 +161,12 @@ func (n *Node) updateKeeper(ctx context.Context) (errs error) {
 	}
 	var holding []*replica.Room
 	for _, r := range n.rooms.All() {
-		errs = errors.Join(errs, n.moveKeeping(ctx, r))
+		errs = errors.Join(errs, n.keepSuccessor(ctx, r))
 	}
 	for _, r := range n.rooms.All() {
 		switch v := r.View(); {
 		case !v.IsKeptHere():
-		case v.MayHoldDirect(n.host.Device):
+		case n.rooms.Current(r).View().MayHoldDirect(n.host.Device) && v.MayHoldDirect(n.host.Device):
 			holding = append(holding, r)
 		default:
 			errs = errors.Join(errs, r.AnnounceKeeping(ctx, roomview.KeepsWithoutMailbox))
@@ -162,20 +175,14 @@ func (n *Node) updateKeeper(ctx context.Context) (errs error) {
 	return errors.Join(errs, n.holdDirect(ctx, holding))
 }
 
-// moveKeeping makes this device keep the successor of a kept room instead, once it is inside that successor.
-func (n *Node) moveKeeping(ctx context.Context, old *replica.Room) error {
-	v := old.View()
-	if !v.IsKeptHere() || !v.IsContinued() {
+// keepSuccessor makes this device keep the successor of a kept room too, once it is inside that successor. It goes on keeping the
+// earlier room, for the members who have yet to follow.
+func (n *Node) keepSuccessor(ctx context.Context, old *replica.Room) error {
+	successor := n.rooms.Current(old)
+	if !old.View().IsKeptHere() || successor.View().IsKeptHere() {
 		return nil
 	}
-	successor := n.rooms.Room(v.Followed[len(v.Followed)-1])
-	if !isInside(successor) {
-		return nil
-	}
-	if err := successor.AnnounceKeeping(ctx, v.Keepers[n.host.Device]); err != nil {
-		return err
-	}
-	return old.AnnounceKeeping(ctx, "")
+	return successor.AnnounceKeeping(ctx, old.View().Keepers[n.host.Device])
 }
 
 // holdDirect offers the keeper's mailbox in the given groups and no others. The caller must hold n.keeper.mu.

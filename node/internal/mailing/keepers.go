@@ -35,7 +35,7 @@ const (
 func (p *Personal) keeperMailboxes(partner ordering.PersonKey) map[ordering.DeviceKey]invite.Mailbox {
 	found := make(map[ordering.DeviceKey]invite.Mailbox)
 	for _, r := range p.client.rooms.All() {
-		v := r.View()
+		v := p.client.rooms.Current(r).View()
 		for keeper, link := range v.KeeperMailboxes() {
 			partnerDevices := slices.DeleteFunc(v.MembersOf(partner), v.Bars)
 			isForBoth := partner == ordering.PersonKey{} || len(partnerDevices) > 0 && !slices.Contains(partnerDevices, keeper)

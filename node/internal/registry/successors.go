@@ -252,3 +252,11 @@ func linkedSince(v *roomview.View, p ordering.PersonKey, sinceMS int64) []orderi
 	isEarlier := func(d ordering.DeviceKey) bool { return d == v.Origin.Device || v.AdmittedAtMS[d] <= sinceMS }
 	return slices.SortedFunc(slices.Values(slices.DeleteFunc(v.MembersOf(p), isEarlier)), ordering.DeviceKey.Compare)
 }
+
+// Current returns the newest successor of r if this device takes part in it, and otherwise r.
+func (g *Registry) Current(r *replica.Room) *replica.Room {
+	if newest := g.Newest(r); newest.View().Inside() && !newest.View().IsLeft() {
+		return newest
+	}
+	return r
+}
