@@ -108,6 +108,12 @@ func TestTurningTheKeeperOffDeletesItsMailboxAndTakesItOutOfTheConversations(t *
 			direct := bob.directWith("Cid")
 			return len(direct.Mailboxes) == 0 && !direct.Last.Mailed
 		})
+		time.Sleep(meetingTime)
+		for _, m := range must(bob.Finals(t.Context(), bob.directWith("Cid").ID, 0, chat.MaxPage))(t) {
+			if m.Kind == chat.KindMailboxRemoved && !m.Implied {
+				t.Errorf("the history says that %s has removed the mailbox", m.Sender)
+			}
+		}
 
 		ana.keepsGoing(chat.KeepOptions{On: true})
 		bob.until("the new mailbox has the message", func() bool { return bob.directWith("Cid").Last.Mailed })
@@ -520,6 +526,29 @@ func TestVisitorsOfARestoredKeeperAreToldToBeOnlineTogether(t *testing.T) {
 		time.Sleep(meetingTime)
 		if w := bob.state(lobby).Waiting; w.Reason != chat.WaitReturn || !w.Together {
 			t.Errorf("Bob waits for %+v", w)
+		}
+	})
+}
+
+func TestKeeperGoesOnHoldingTheDirectMessagesOfMembersWhoHaveYetToFollow(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, cid := familyWithKeeper(t)
+		bob.leavesDirectMessage("Cid", "hello")
+		ana.continues()
+		switchOn(bob)
+		direct := bob.directWith("Cid").ID
+		bob.untilOffers(1)
+		time.Sleep(meetingTime)
+		switchOff(bob)
+		switchOn(cid)
+		cid.untilDirect(direct, chat.WaitRequest, "hello")
+
+		ana.keepsGoing(chat.KeepOptions{})
+		switchOn(bob)
+		bob.until("the mailbox has ended", func() bool { return len(bob.directWith("Cid").Mailboxes) == 0 })
+		if ana.state(lobby).KeptHere {
+			t.Error("the earlier room has turned the switch on again")
 		}
 	})
 }
