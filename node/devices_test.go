@@ -396,3 +396,21 @@ func TestPeerTitleIgnoresStaleNameFromRoomItLeft(t *testing.T) {
 		}
 	})
 }
+
+func TestNewDeviceDoesNotShowAnEarlierUndeliveredFileAsDelivered(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		desk, bob := all[0], all[1]
+		bob.fetchesBelow(1)
+		bob.limitsFiles(chat.FileLimits{Carry: -1})
+		sent := desk.sends("plan.txt", []byte("nobody downloads this"), "")
+		time.Sleep(meetingTime)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		want := desk.untilShown(sent.ID).Received
+		if got := laptop.untilShown(sent.ID).Received; got != want || want > 1 {
+			t.Errorf("%d people have the file according to the laptop, and %d according to the desk", got, want)
+		}
+	})
+}

@@ -187,3 +187,18 @@ func TestADeletedRoomFreesItsDiskAndCanBeJoinedAgain(t *testing.T) {
 		})
 	}
 }
+
+func TestListedFileOfAnEarlierRoomIsClearedByTheRoomsName(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana", "Bob")[0]
+		ana.sends("old.bin", []byte("the larger file"), "")
+		ana.continues()
+		ana.sends("new.bin", []byte("smaller"), "")
+		listed := must(ana.Space(t.Context()))(t).Largest[0]
+		must(ana.ClearFiles(t.Context(), chat.Clearing{Room: listed.Room, Message: listed.Message, Force: true}))(t)
+		if left := must(ana.Space(t.Context()))(t).Largest; len(left) != 1 || left[0].Name != "new.bin" {
+			t.Errorf("the remaining files are %+v", left)
+		}
+	})
+}

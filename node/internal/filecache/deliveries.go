@@ -95,13 +95,14 @@ func holdersSince(h *host.Host) time.Time {
 
 // sentFileOf reports whether the holders of a message's file are tracked. Earlier versions recorded no holders. Of the
 // files that they sent, only the recent large ones are tracked, because members fetch small files without being asked.
+// Of the files that a linked device has sent before this one existed, all recent ones are tracked.
 func (ds *Deliveries) sentFileOf(id ordering.EntryID, wallMS int64, f *ordering.File) (_ sentFile, tracked bool) {
 	if by := id.Origin.Device; f == nil || by != ds.host.Device && !ds.linked.Has(by) {
 		return sentFile{}, false
 	}
 	written := entrytext.WrittenAt(wallMS)
 	since := ds.since
-	if f.Size >= chat.DefaultFetchBelow {
+	if f.Size >= chat.DefaultFetchBelow || id.Origin.Device != ds.host.Device {
 		since = since.Add(-DeliveryPeriod)
 	}
 	var shown chat.File

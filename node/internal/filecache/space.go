@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/earlier"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -91,10 +92,14 @@ func (c *Cache) Space(ctx context.Context, mailbox []chat.KeptRoom) (chat.Space,
 	})
 	slices.SortStableFunc(largest, func(a, b keptFile) int { return cmp.Compare(b.size, a.size) })
 	for _, f := range largest[:min(len(largest), chat.MaxLargest)] {
+		message := f.message.String()
+		if f.room.View().IsContinued() { // the room's name means its successor, where the id stands for another message
+			message = earlier.ID(message, f.room.ID.String())
+		}
 		s.Largest = append(s.Largest, chat.KeptFile{
 			Room:    f.room.View().Meta.Name,
 			RoomID:  f.room.ID.String(),
-			Message: f.message.String(),
+			Message: message,
 			Name:    naming.OfFile(f.name),
 			Size:    f.size,
 		})
