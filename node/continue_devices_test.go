@@ -3,6 +3,8 @@ package node
 import (
 	"testing"
 	"time"
+
+	"tertulia/chat"
 )
 
 // These tests are about a person's devices that are linked, removed or restored around an offer.
@@ -112,6 +114,22 @@ func TestFollowerWhomTheFinderHasRemovedPassesTheOfferToANewerDevice(t *testing.
 		laptop.host.Net.Meet(cid.Addrs())
 		if offer := laptop.untilOffers(1)[0]; offer.FollowOn != dee.NodeID() {
 			t.Errorf("the offer is %+v", offer)
+		}
+	})
+}
+
+func TestLinkedDeviceKeepsItsDownloadSettingWhenTheUserFollowsOnAnother(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, desk := all[0], all[1]
+		laptop := desk.linkNew("laptop")
+		noError(t, laptop.SetRoomSettings(t.Context(), lobby, chat.RoomSettings{FetchBelow: 1, KeepDays: 90}))
+		successor := ana.continues()
+		desk.follows()
+		time.Sleep(meetingTime)
+		if room := laptop.state(lobby); room.ID != successor.ID || room.Settings.FetchBelow != 1 || room.Settings.KeepDays != 90 {
+			t.Errorf("the room is %+v", room)
 		}
 	})
 }

@@ -199,3 +199,16 @@ func (ds *Devices) recoverStranded() {
 		}
 	}
 }
+
+// followToSuccessor makes successor stand for old, because the user has followed on a linked device. The successor takes over the
+// settings that each device has for itself; the book has the others.
+func (ds *Devices) followToSuccessor(ctx context.Context, old, successor *replica.Room) error {
+	if !slices.Contains(old.View().Followed, successor.ID) {
+		earlier, s := old.View().Room.Settings, successor.View().Room.Settings
+		s.KeepDays, s.FetchBelow = earlier.KeepDays, earlier.FetchBelow
+		if err := ds.node.SetRoomSettings(ctx, successor.ID.String(), s); err != nil {
+			return err
+		}
+	}
+	return old.SetFollowed(ctx, successor.ID, true)
+}

@@ -335,7 +335,7 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	case kind == people.ChoiceFollowed && r != nil && !isTakenBack(ds.Book(), id):
 		oldID, _ := devicebook.ID(value)
 		if old := ds.rooms.Room(oldID); old != nil && old != r {
-			return true, old.SetFollowed(ctx, id, true)
+			return true, ds.followToSuccessor(ctx, old, r)
 		}
 	case kind == people.ChoiceRoom && value == people.Chosen && r != nil && hasRefused(r.View()):
 		return false, ds.followAcceptance(ctx, r)
