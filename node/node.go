@@ -335,6 +335,11 @@ func (n *Node) load(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if n.host.Moved {
+		if err := roomsettings.HideAll(ctx, n.host.Store); err != nil {
+			return err
+		}
+	}
 	release, err := n.host.Store.PreloadSettings(ctx)
 	if err != nil {
 		return err

@@ -87,3 +87,20 @@ func TestRoomThatAnEarlierVersionMadeVisibleIsBoundToTheFirstNetwork(t *testing.
 		laptop.wantVisible("on the second network", false)
 	})
 }
+
+func TestNeitherARestoreNorAReturnMakesARoomVisible(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		for _, r := range all {
+			noError(t, r.SetRoomSettings(t.Context(), lobby, chat.RoomSettings{Nearby: true, Pinned: true}))
+		}
+		noError(t, ana.RemoveMember(t.Context(), lobby, "Bob"))
+		bob.until("the setting has ended with the membership", func() bool { return !bob.state(lobby).Settings.Nearby })
+
+		if got := ana.restoredFrom(ana.backup()).state(lobby).Settings; got != (chat.RoomSettings{Pinned: true}) {
+			t.Errorf("the restored settings are %+v", got)
+		}
+	})
+}

@@ -227,6 +227,8 @@ start a node with the old data directory again.`,
 				"until this node syncs with an up-to-date member.",
 			"Ask for a new invite to each group that you joined or created after the backup. "+
 				"Notes that you started after the backup are not restored. Block again whoever you have blocked since.")
+		env.Tell("Attach links, webhooks, codes for phones and a mailbox's links work again, even if you have revoked them after the backup.",
+			"Revoke those again at once. They are listed by: attach-link list, webhook list, phones list, mailbox links")
 		if place, err := datakey.Where(dir); err == nil && place == datakey.Passphrase {
 			fmt.Fprintln(env.Out, "The restored data has the same passphrase as the original data.")
 		}

@@ -13,6 +13,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // settingNetworks, followed by a room id, stores the ids of the networks on which the room was made visible, as JSON.
@@ -109,7 +110,7 @@ func (vs *Visibility) check(ctx context.Context) <-chan time.Time {
 	for _, r := range vs.Rooms.All() {
 		v := r.View()
 		s := v.Room.Settings
-		if !s.Nearby || !v.Inside() {
+		if !s.Nearby || !v.Inside() && !isFormerMember(v) {
 			continue
 		}
 		isHere := vs.Allows(ctx, v)
@@ -117,7 +118,7 @@ func (vs *Visibility) check(ctx context.Context) <-chan time.Time {
 			vs.Host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
 		}
 		switch {
-		case !vs.hasExpired(s):
+		case !vs.mustEnd(v):
 			waits = append(waits, maxWait)
 			if s.NearbyUntil != 0 {
 				waits = append(waits, vs.Host.Until(time.UnixMilli(s.NearbyUntil)))
@@ -132,10 +133,17 @@ func (vs *Visibility) check(ctx context.Context) <-chan time.Time {
 	return time.After(slices.Min(waits))
 }
 
-// end turns off the expired setting of r.
+func isFormerMember(v *roomview.View) bool { return v.Removed || v.IsLeft() }
+
+// mustEnd reports whether the setting has expired, or this device's membership has ended. A return must not offer the room unasked.
+func (vs *Visibility) mustEnd(v *roomview.View) bool {
+	return vs.hasExpired(v.Room.Settings) || isFormerMember(v)
+}
+
+// end turns off the setting of r, if it must end.
 func (vs *Visibility) end(ctx context.Context, r *replica.Room) error {
 	s := r.View().Room.Settings
-	if !vs.hasExpired(s) { // the user has just chosen another expiry
+	if !vs.mustEnd(r.View()) { // the user has just chosen another expiry
 		return nil
 	}
 	s.Nearby, s.NearbyUntil = false, 0
@@ -144,4 +152,25 @@ func (vs *Visibility) end(ctx context.Context, r *replica.Room) error {
 	}
 	vs.OnExpiry(r)
 	return nil
+}
+
+// HideAll turns the setting off in all rooms, before they are loaded from a restored or copied directory. The user may have hidden
+// a room since the backup.
+func HideAll(ctx context.Context, store *storage.Store) error {
+	stored, err := store.Settings(ctx, host.SettingRoom)
+	if err != nil {
+		return err
+	}
+	hidden := make(map[string][]byte)
+	for key, text := range stored {
+		var s chat.RoomSettings
+		if json.Unmarshal(text, &s) != nil || !s.Nearby {
+			continue
+		}
+		s.Nearby, s.NearbyUntil = false, 0
+		if hidden[key], err = json.Marshal(s); err != nil {
+			return err
+		}
+	}
+	return store.Commit(ctx, &storage.Write{Put: hidden})
 }
