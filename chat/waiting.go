@@ -62,6 +62,10 @@ const WaitUnaccepted WaitReason = "unaccepted"
 // known. Writing is allowed, and the room's creator repairs it with RecoverRoom.
 const WaitSplit WaitReason = "split"
 
+// WaitSuperseded is the reason in a Joined successor whose user has since followed a rival offer. Writing is allowed, but reaches only
+// the members who have followed to this successor.
+const WaitSuperseded WaitReason = "superseded"
+
 // WaitArchive is the reason in a room that is Archived: nobody can write there.
 const WaitArchive WaitReason = "archive"
 

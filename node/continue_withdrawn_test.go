@@ -132,6 +132,9 @@ func TestFollowingARivalOfferEndsTheOwnOneAndALeftSuccessorIsNotOffered(t *testi
 		cid.tell("keeps the room in use")
 		must(cid.FollowRoom(t.Context(), own.ID, chosen.ID))(t)
 		cid.untilState(chosen.ID, chat.Joined)
+		if abandoned := cid.state(own.ID); abandoned.Waiting.Reason != chat.WaitSuperseded || abandoned.LeaveReturns {
+			t.Errorf("the abandoned successor is %+v", abandoned)
+		}
 		noError(t, cid.LeaveRoom(t.Context(), chosen.ID))
 		if offers := cid.state(own.ID).Offers; len(offers) > 0 {
 			t.Errorf("Cid is offered %+v", offers)

@@ -239,7 +239,14 @@ func (n *Node) completeSuccessor(ctx context.Context, id ordering.RoomID, room *
 		offer := predecessors[0].View().OfferOf(id, ordering.DeviceKey{})
 		room.Waiting = chat.Waiting{Reason: chat.WaitFollower, Removed: offer != nil && offer.IsWithdrawn}
 	}
-	room.LeaveReturns = isFollowing && host.IsOwner(ctx) && n.isAloneIn(r.View())
+	if !isFollowing {
+		return
+	}
+	followed := predecessors[0].View().Followed
+	room.LeaveReturns = len(followed) == 1 && host.IsOwner(ctx) && n.isAloneIn(r.View())
+	if isInside(r) && len(followed) > 1 && followed[len(followed)-1] != id {
+		room.Waiting = chat.Waiting{Reason: chat.WaitSuperseded}
+	}
 }
 
 // awaitsConnectedMember reports whether a member of a successor is connected, and has not followed yet. A member who has

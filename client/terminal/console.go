@@ -195,7 +195,7 @@ func (c *console) isBacklog(m *chat.Message) bool {
 // join. It does not mention members that are merely away.
 func (c *console) warn() {
 	grave := []chat.WaitReason{
-		chat.WaitAlone, chat.WaitDiffers, chat.WaitRemoved, chat.WaitUnaccepted, chat.WaitSplit,
+		chat.WaitAlone, chat.WaitDiffers, chat.WaitRemoved, chat.WaitUnaccepted, chat.WaitSplit, chat.WaitSuperseded,
 		chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked,
 	}
 	if slices.Contains(grave, c.room.Waiting.Reason) && !hasPhones(&c.room) {

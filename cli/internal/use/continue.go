@@ -176,7 +176,7 @@ func chooseOffer(room *chat.Room, from string) (*chat.Offer, error) {
 	case len(chosen) == 1:
 		return chosen[0], nil
 	case len(all) == 0 && (len(room.Continues) > 0 || room.Successor != ""):
-		return nil, chat.Errorf(chat.CodeNotFound, "This node has already followed an offer to continue %s.", room.Name).
+		return nil, chat.Errorf(chat.CodeNotFound, "This node has already followed an offer to continue %s, and no other has arrived.", room.Name).
 			WithHint("Offers by the computers that it leaves behind are not listed. To follow one, join with the link in its message.")
 	case len(all) == 0:
 		return nil, chat.Errorf(chat.CodeNotFound, "No offer to continue %s has arrived.", room.Name).

@@ -574,7 +574,7 @@ const (
 	TimerUndone  = "{{.Line}}. This was undone by what was done on another computer. Messages that were written in the meantime keep the timer that their author saw."
 	Merged       = "Members were apart; messages were added below ({{.When}})"
 	NameOutdated = "{{.Line}}. A later change of the name counts instead."
-	Outdated     = "{{.Line}}. This had no effect: a later change counts, or an admin decided otherwise on another computer."
+	Outdated     = "{{.Line}}. This had no effect: a later change counts, an admin decided otherwise, or it came from a lost computer."
 	RenamedLine  = "{{.Old}} is now called {{.New}}"
 	OrderLed     = "{{.By}} decided that one computer sorts the messages"
 	OrderShared  = "{{.By}} decided that all computers sort the messages together"
@@ -623,7 +623,7 @@ const (
 	Restore      = "Restore a backup"
 	RestoreWhy   = "Get your conversations back from a backup file."
 	RestoreDo    = "Restore"
-	RestoreLater = "Members who were removed after the backup count as members until you meet one who knows of that. Ask for an invite to each group that you have joined since, and block again whoever you have blocked since."
+	RestoreLater = "Members who were removed after the backup count as members until you meet one who knows of that. Ask for an invite to each group that you have joined since, and block again whoever you have blocked since. Links and codes for phones that you have revoked since work again, so revoke them again at once."
 	RestoreAbout = "This restores all conversations in the backup. Afterwards, do not use the installation of Tertulia that the backup came from."
 
 	Export      = "Export history"

@@ -37,6 +37,9 @@ func Waiting(room string, w chat.Waiting) string {
 		return waitingForReturn(room, w)
 	case chat.WaitAnswer:
 		return waitingForAnswer(w)
+	case chat.WaitSuperseded:
+		return "You have followed another offer since. Messages here reach only those who have followed this one, which may be nobody. " +
+			fmt.Sprintf("Copy what you need, and leave: tertulia rooms leave %.12s", room)
 	case chat.WaitSplit:
 		return Split + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room) +
 			WithoutCreator(room)

@@ -96,6 +96,8 @@ func WaitingText(lang locale.Language, r *chat.Room) string {
 		return "" // ClosedText explains this case
 	case r.Waiting.Reason == chat.WaitDiffers:
 		return lang.Tr(phrase.WaitDiffers)
+	case r.Waiting.Reason == chat.WaitSuperseded:
+		return lang.Tr(phrase.WaitSuperseded)
 	case r.Waiting.Reason == chat.WaitSplit:
 		return lang.Tr(phrase.Split)
 	case r.Waiting.Reason == chat.WaitUnaccepted:
