@@ -262,6 +262,22 @@ func (n handler) PeerMoved(d ordering.DeviceKey) {
 func (n handler) TwinFound() {
 	n.host.Emit(chat.Event{Type: chat.EventTwin})
 	n.host.Notify(chat.Changes{Node: true})
+	n.host.Go(n.reportEndOfTwin)
+}
+
+// twinCheckInterval is how often the node checks whether the warning of a running copy has ended.
+const twinCheckInterval = 5 * time.Second
+
+// reportEndOfTwin notifies the front ends once no member has reported the copy for a while.
+func (n *Node) reportEndOfTwin(ctx context.Context) {
+	for n.host.Net.HasTwin() {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(twinCheckInterval):
+		}
+	}
+	n.host.Notify(chat.Changes{Node: true})
 }
 
 func (n handler) PeerHealth(d ordering.DeviceKey, health p2p.Health) {

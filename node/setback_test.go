@@ -482,3 +482,28 @@ func TestWarningOfAForkEndsAfterAWeek(t *testing.T) {
 		}
 	})
 }
+
+func TestFrontEndsAreNotifiedWhenTheWarningOfARunningCopyEnds(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		switchOff(bob)
+		copied := bob.copyDir()
+		switchOn(bob)
+		time.Sleep(meetingTime)
+		twin := bob.again(func(cfg *Config) {
+			*cfg = loopback(t, bob.NodeID())
+			cfg.Dir = copied
+		})
+		twin.host.Net.Meet(ana.Addrs())
+		bob.untilWarned(chat.WarnTwin)
+		twin.stop()
+		time.Sleep(time.Minute)
+		changes := bob.Changes(t.Context())
+		time.Sleep(3 * time.Minute)
+		if _, isWarned := bob.warned(chat.WarnTwin); isWarned || len(changes) == 0 {
+			t.Errorf("the warning stays: %t; changes: %d", isWarned, len(changes))
+		}
+	})
+}

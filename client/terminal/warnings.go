@@ -98,7 +98,7 @@ func computerWarning(w chat.Warning) (message, hint string) {
 		hint = "If you have moved, never start the old copy again. For another person, start the node with an empty --data directory."
 		return message, hint
 	case chat.WarnTwin:
-		message = "A copy or restored backup of this node's data is also running, " +
+		message = "A copy or restored backup of this node's data has been running within the last three minutes, " +
 			"on another computer or in another directory. Members can connect to only one of the two nodes at a time."
 		hint = "Stop the node that you no longer need, and never start it again. " +
 			"First copy any message on it that is undelivered, and send it again from the other node."

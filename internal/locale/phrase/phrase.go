@@ -752,7 +752,7 @@ const (
 
 // Explanations of why messages are not delivered or do not become final.
 const (
-	Twin            = "A copy of this computer’s data is also running elsewhere, and can read and write as you. Members reach only one of the two at a time. If it is yours, close the one that you no longer need. First copy the messages that have a clock there, and send them again from the other."
+	Twin            = "A copy of this computer’s data has been running elsewhere within the last three minutes, and can read and write as you. Members reach only one of the two at a time. If it is yours, close the one that you no longer need. First copy the messages that have a clock there, and send them again from the other."
 	NoNetwork       = "This computer has no network."
 	NoNetworkWait   = "Not delivered yet: this computer is not connected to a network. Keep Tertulia open, and your messages are sent once it is connected."
 	NoNetworkJoin   = "This computer is not connected to a network. You join as soon as it is connected."
