@@ -57,12 +57,38 @@ func (s Set) continueWithout(r *chat.Room, lost string) Action {
 			}
 			o := s.continueOptions(room, &computers, v[computers.ID])
 			o.LostSince = since
-			successor, err := node.ContinueRoom(ctx, o)
-			return Result{Room: successor.ID}, err
+			return s.makeOffer(ctx, node, o, d, v)
 		})
 		return d, nil
 	}
 	return Action{ID: "continue", Label: s.Lang.Tr(phrase.ContinueRoom), Icon: IconComputer, Load: load}
+}
+
+// fieldLeftOut holds the names of the left-out computers that the reader has been shown.
+const fieldLeftOut = "left-out"
+
+// makeOffer makes the offer that the form d has submitted with the values v. If the offer would leave out more computers than the
+// reader has ticked, it first shows the form again, with their names.
+func (s Set) makeOffer(ctx context.Context, node capability.Extended, o chat.ContinueOptions, d *Dialog, v Values) (Result, error) {
+	preview := o
+	preview.Preview = true
+	planned, err := node.ContinueRoom(ctx, preview)
+	if err != nil {
+		return Result{}, err
+	}
+	var leftOut []string
+	if len(planned.Offers) > 0 {
+		leftOut = planned.Offers[0].LeftOut
+	}
+	names := markup.VisibleLine(s.Lang.AllNames(leftOut))
+	if len(leftOut) <= len(o.Without) || v.Get(fieldLeftOut) == names {
+		successor, err := node.ContinueRoom(ctx, o)
+		return Result{Room: successor.ID}, err
+	}
+	again := d.filledWith(v)
+	again.Text = s.Lang.Tr(phrase.ContinueLeavesOut, locale.Args{"Names": names})
+	again.Fields = append(again.Fields, Field{ID: fieldLeftOut, Kind: Hidden, Value: names})
+	return Result{Dialog: again}, nil
 }
 
 // computersField lists the other members' computers one by one, because a person may have lost only one of several.

@@ -3,6 +3,7 @@ package action
 import (
 	"context"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -15,10 +16,14 @@ import (
 type continuingNode struct {
 	*fakenode.Node
 	capability.Extended
-	offers []chat.ContinueOptions
+	offers  []chat.ContinueOptions
+	leftOut []string
 }
 
 func (n *continuingNode) ContinueRoom(_ context.Context, o chat.ContinueOptions) (chat.Room, error) {
+	if o.Preview {
+		return chat.Room{Offers: []chat.Offer{{LeftOut: n.leftOut}}}, nil
+	}
 	n.offers = append(n.offers, o)
 	return chat.Room{ID: "b"}, nil
 }
@@ -42,5 +47,23 @@ func TestContinuingTicksTheLostComputerAndPassesOnTheTimeOfItsLoss(t *testing.T)
 	}
 	if len(node.offers) != 1 || !node.offers[0].LostSince.Equal(since) || !slices.Equal(node.offers[0].Without, []string{lost}) {
 		t.Errorf("the offers are %+v", node.offers)
+	}
+}
+
+func TestContinuingAsksBeforeItLeavesOutAComputerThatWasNotTicked(t *testing.T) {
+	r := newRig(t)
+	node := &continuingNode{Node: r.node, leftOut: []string{"lost", "guest"}}
+	r.Node, r.room().Members = node, 3
+	values := Values{"without": {r.node.People[1].PeerID}}
+	question := r.follow(r.Continue(r.room()), values, "submit").Dialog
+	if question == nil || !strings.Contains(question.Text, "lost and guest") || len(node.offers) > 0 {
+		t.Fatalf("the question is %+v, and the offers are %+v", question, node.offers)
+	}
+	if !question.Field("without").Options[0].Chosen {
+		t.Error("the form has lost the tick")
+	}
+	values[fieldLeftOut] = []string{question.Field(fieldLeftOut).Value}
+	if result := r.follow(r.Continue(r.room()), values, "submit"); result.Room != "b" {
+		t.Errorf("the result is %+v", result)
 	}
 }

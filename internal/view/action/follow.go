@@ -2,6 +2,7 @@ package action
 
 import (
 	"context"
+	"slices"
 
 	"tertulia/internal/locale/phrase"
 )
@@ -71,6 +72,20 @@ func (d *Dialog) find(id string) Action {
 		return d.Submit
 	}
 	return Action{}
+}
+
+// filledWith returns a copy of a form whose fields have the submitted values.
+func (d *Dialog) filledWith(v Values) *Dialog {
+	filled := *d
+	filled.Fields = slices.Clone(d.Fields)
+	for i := range filled.Fields {
+		f := &filled.Fields[i]
+		f.Value, f.Options = v.Get(f.ID), slices.Clone(f.Options)
+		for j := range f.Options {
+			f.Options[j].Chosen = slices.Contains(v[f.ID], f.Options[j].Key)
+		}
+	}
+	return &filled
 }
 
 // run has the effect of the action a in the dialog d.

@@ -191,11 +191,7 @@ func (s Set) AddMailbox(room string) Action {
 // offerForce shows the form d again, with its values and a field that overrides the error: some members run a version
 // in which nobody can settle the order.
 func (s Set) offerForce(d *Dialog, v Values, err error) Result {
-	again := *d
-	again.Fields = slices.Clone(d.Fields)
-	for i := range again.Fields {
-		again.Fields[i].Value = v.Get(again.Fields[i].ID)
-	}
+	again := d.filledWith(v)
 	who, _ := s.Lang.Explain(err) // the hint applies to the command line
 	again.Title, again.Text = s.Lang.Tr(phrase.SettleOld), who
 	again.Fields = append(again.Fields, Field{
@@ -204,7 +200,7 @@ func (s Set) offerForce(d *Dialog, v Values, err error) Result {
 		Label: s.Lang.Tr(phrase.SettleAnyway),
 		About: s.Lang.Tr(phrase.SettleOldAbout),
 	})
-	return Result{Dialog: &again}
+	return Result{Dialog: again}
 }
 
 // AsSettler describes the member m of r as a mailbox, which is the form that the actions for settling take.
