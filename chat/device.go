@@ -19,7 +19,7 @@ type Device struct {
 	Online bool
 	Linked time.Time // zero for a device that was never linked, or that this node knows only from a group
 	// Groups says how many of the user's groups and notes the device has fetched, as far as this node knows. For this device,
-	// Want also counts the direct conversations that are still loading.
+	// Want also counts the direct conversations that are still loading. A group counts as fetched only with the rooms that it continues.
 	Groups Progress
 }
 

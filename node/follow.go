@@ -336,7 +336,7 @@ func (n *Node) tendSuccessors(ctx context.Context) {
 						err = errors.Join(err, n.phones.Move(ctx, old, successor))
 					}
 				case isInside(n.rooms.Newest(successor)):
-					follower.FetchIfCutOff(ctx, old, n.rooms.Newest(successor))
+					err = follower.UpdateEarlier(ctx, old, n.rooms.Newest(successor))
 				}
 				if err != nil && ctx.Err() == nil {
 					old.Log.Warn("could not finish following the room to its successor", "err", err)

@@ -418,6 +418,8 @@ func (n *Node) serveCall(ctx context.Context, d ordering.DeviceKey, req wire.Mai
 		return following.ServeOffer(ctx, n.rooms, d, req, n.followAgain)
 	case devices.DeliveryCall:
 		return n.devices.ServeDelivery(ctx, d, req)
+	case devices.EarlierCall:
+		return n.devices.ServeEarlier(ctx, d, req)
 	case devices.NearbyLinkCall:
 		return n.devices.ServeNearbyLink(d, req)
 	case devices.DraftsCall:

@@ -84,6 +84,40 @@ func (s *Store) SeenBeyondIndex(ctx context.Context, room ordering.RoomID) (orde
 	return last, err
 }
 
+// SeenChains returns how far the user has read each chain. No line up to that seq is unread.
+func (s *Store) SeenChains(ctx context.Context, room ordering.RoomID) (ordering.Vector, error) {
+	const isSeen = `(was_read = ?2 OR place <= (SELECT seen_final FROM rooms WHERE id = ?1)
+		OR was_read = 0 AND place > x'01' AND place <= (SELECT read_tail FROM rooms WHERE id = ?1))`
+	return s.beforeUnread(ctx, room, isSeen, flagSeen)
+}
+
+// ChainsWithoutUnread is like [Store.SeenChains], but also covers the lines that have never counted as unread.
+func (s *Store) ChainsWithoutUnread(ctx context.Context, room ordering.RoomID) (ordering.Vector, error) {
+	return s.beforeUnread(ctx, room, `was_read <> ?2`, flagWithheld)
+}
+
+// beforeUnread returns the last line of each chain that meets a condition, whose parameter ?2 is flag. If a line up to that one is
+// unread, the result ends before that line.
+func (s *Store) beforeUnread(ctx context.Context, room ordering.RoomID, condition string, flag readFlag) (ordering.Vector, error) {
+	// One statement reads both, because a line that arrives in between would count as read.
+	text := `SELECT ` + originBytes + `, min(e.seq, coalesce(u.seq - 1, e.seq))
+		FROM (SELECT origin, max(seq) AS seq` + fromRead + ` AND ` + condition + ` GROUP BY origin) e
+		LEFT JOIN (SELECT origin, min(seq) AS seq FROM (` + unread(`origin, seq`, `-1`) + `) GROUP BY origin) u USING (origin)`
+	ends, err := query.All(ctx, s.stmts, "how far each chain was read", text, args{room[:], int(flag)}, query.IDColumns)
+	chains := make(ordering.Vector, len(ends))
+	for _, id := range ends {
+		if id.Seq > 0 {
+			chains[id.Origin] = id.Seq
+		}
+	}
+	return chains, err
+}
+
+// SkipChains takes the lines that chains covers out of the unread count. They do not count as seen, so no receipt names them.
+func (s *Store) SkipChains(ctx context.Context, room ordering.RoomID, chains ordering.Vector) error {
+	return s.do(ctx, "skip the lines that were read elsewhere", func(t *writer) { t.flagUnread(room, chains, flagIgnored) })
+}
+
 // TentativeUpTo returns the last tentative line of each chain that is at or before place.
 func (s *Store) TentativeUpTo(ctx context.Context, room ordering.RoomID, place []byte) (ordering.Vector, error) {
 	if isFinal(place) {
@@ -132,12 +166,12 @@ func (s *Store) MarkSeen(ctx context.Context, room ordering.RoomID, lines []orde
 	return confirmed, err
 }
 
-// markEntriesRead marks the unread lines that read covers as seen. The other lines stay unread, wherever they are.
-func (t *writer) markEntriesRead(room ordering.RoomID, read ordering.Vector) {
+// flagUnread sets the flag of the unread lines that read covers. The other lines stay unread, wherever they are.
+func (t *writer) flagUnread(room ordering.RoomID, read ordering.Vector, flag readFlag) {
 	for origin, seq := range read {
 		t.Exec(`UPDATE entries SET was_read = ?2 WHERE num IN (SELECT num FROM (`+unread(`num, origin, seq`, `-1`)+`)
 			WHERE origin = (SELECT num FROM origins WHERE origin = ?3) AND seq <= ?4)`,
-			room[:], int(flagSeen), origin.Bytes(), query.Number(seq))
+			room[:], int(flag), origin.Bytes(), query.Number(seq))
 	}
 }
 

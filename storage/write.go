@@ -191,7 +191,7 @@ func (t *writer) apply(w *Write) {
 	if w.ReadTo != nil && !t.coversUnknownUnread(w) {
 		t.markRead(room, w.ReadTo)
 	}
-	t.markEntriesRead(w.Room, w.ReadEntries)
+	t.flagUnread(w.Room, w.ReadEntries, flagSeen)
 }
 
 func (t *writer) storeAuthors(room int64, authors []Author) {

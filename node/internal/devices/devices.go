@@ -53,6 +53,7 @@ type Devices struct {
 	drafting  longlock.Mutex // held while the drafts are edited
 
 	draftEdits atomic.Uint64 // counts the changes to the drafts
+	fetched    fetchReports
 
 	Mu   longlock.Mutex // guards Code and edits of the book; held across the commit
 	Code linkCode
@@ -191,7 +192,7 @@ func (ds *Devices) Devices(context.Context) ([]chat.Device, error) {
 }
 
 // groupsAt counts the person's groups and notes, and those that d has fetched. On this device, it also counts the direct conversations
-// that are still loading. A device names its owner in a room once it has the history.
+// that are still loading. A device names its owner in a room once it has the history. A successor counts together with its earlier rooms.
 func (ds *Devices) groupsAt(d ordering.DeviceKey) (groups chat.Progress) {
 	for _, r := range ds.rooms.All() {
 		v := r.View()
@@ -204,7 +205,8 @@ func (ds *Devices) groupsAt(d ordering.DeviceKey) (groups chat.Progress) {
 		}
 		groups.Want++
 		_, hasJoined := v.Authors.Owner(d)
-		if v.Room.State == chat.Joined && (d == ds.host.Device || hasJoined && v.Member[d]) {
+		hasRoom := v.Room.State == chat.Joined && (d == ds.host.Device || hasJoined && v.Member[d])
+		if hasRoom && !ds.lacksEarlierRoom(d, r.ID) {
 			groups.Have++
 		}
 	}

@@ -64,6 +64,7 @@ func (ds *Devices) Run(ctx context.Context) {
 	admitted := make(map[deviceInRoom]bool)
 	readmitted := make(map[ordering.Ref]bool)
 	carried := make(map[ordering.DeviceKey]devicebook.Book)
+	compared := make(map[deviceInRoom]earlierState)
 	var draftsChecked devicebook.Book
 	for ctx.Err() == nil {
 		err := errors.Join(
@@ -81,6 +82,7 @@ func (ds *Devices) Run(ctx context.Context) {
 			ds.admitToDirects(ctx, admitted),
 			ds.appointLinked(ctx, appointed),
 			ds.sendViaMembers(ctx, carried),
+			ds.compareEarlierRooms(ctx, compared),
 		)
 		if err != nil && ctx.Err() == nil {
 			ds.host.Log.Warn("could not follow the person's other devices", "err", err)

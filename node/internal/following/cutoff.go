@@ -14,7 +14,8 @@ import (
 
 // IsCutOff reports whether d is a member of a successor of old, and is no member of old only because of a device that was left
 // behind. That device has removed d, or another device of d's owner before d was linked. It is also true if d was linked after the room was
-// continued, and would need an administrator there. Such a d is still served the entries and the keys of old.
+// continued, and would need an administrator there, or is linked to this device, which is no longer a member of old.
+// Such a d is still served the entries and the keys of old.
 func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, d ordering.DeviceKey) bool {
 	v := old.View()
 	if v.HasLeftBehind(d) {
@@ -33,6 +34,9 @@ func IsCutOff(ctx context.Context, rooms *registry.Registry, old *replica.Room, 
 		}
 		if v.Member[d] || v.Former(d) {
 			return isRemovedByFinder(ctx, old, d)
+		}
+		if !v.Self && old.People.Linked.Has(d) { // this device cannot admit d, which is to show the same history
+			return true
 		}
 		// Anybody else who was invited later gets no earlier messages.
 		owner, hasOwner := successor.View().Authors.Owner(d)
@@ -66,10 +70,10 @@ type fetchFrom struct {
 	entries   uint64 // the size of the old room on this device
 }
 
-// FetchIfCutOff fetches old from each connected follower, if that follower or this device is cut off from old. It does so once per
+// fetchIfCutOff fetches old from each connected follower, if that follower or this device is cut off from old. It does so once per
 // connection, and again when old has grown. A follower that is cut off is also sent the offer, which makes it fetch in turn.
 // successor is the first room after old in which this device takes part, or the newest one.
-func (f *Follower) FetchIfCutOff(ctx context.Context, old, successor *replica.Room) {
+func (f *Follower) fetchIfCutOff(ctx context.Context, old, successor *replica.Room) {
 	offer := old.View().OfferOf(successor.ID, successor.View().Creator())
 	for _, follower := range successor.View().Order.Replicas {
 		d := follower.Origin.Device

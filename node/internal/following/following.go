@@ -62,6 +62,15 @@ func (f *Follower) Update(ctx context.Context, old, successor *replica.Room) err
 		return err
 	}
 	f.passOfferOn(old, successor)
-	f.FetchIfCutOff(ctx, old, successor)
+	f.fetchIfCutOff(ctx, old, successor)
 	return errors.Join(f.unlinkLost(ctx, old, successor), f.repeatRemovals(ctx, old, successor))
+}
+
+// UpdateEarlier is like Update, if this device takes no part in the successor of old, but in the newest room of that chain.
+func (f *Follower) UpdateEarlier(ctx context.Context, old, newest *replica.Room) error {
+	if err := f.updateBars(ctx, old, newest); err != nil {
+		return err
+	}
+	f.fetchIfCutOff(ctx, old, newest)
+	return nil
 }

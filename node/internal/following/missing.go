@@ -45,7 +45,7 @@ func (f *Follower) FetchMissingPredecessors(book devicebook.Book) {
 	}
 }
 
-// copyPredecessor starts a copy of the room old, if the follower d serves it. Follower.FetchIfCutOff completes the copy.
+// copyPredecessor starts a copy of the room old, if the follower d serves it. Follower.fetchIfCutOff completes the copy.
 func (f *Follower) copyPredecessor(ctx context.Context, old, successor ordering.RoomID, d ordering.DeviceKey) error {
 	genesis, err := f.awaitGenesis(ctx, old, d)
 	if err != nil {

@@ -109,17 +109,17 @@ func (g *Registry) ExcludedLater(v *roomview.View) map[ordering.DeviceKey]int64 
 }
 
 // JoinedLater returns the members of the room of v that take part in one of its successors, although the offer of that successor did
-// not include them.
+// not include them. The newest room of that chain counts too, because a device may only have a copy of the rooms in between.
 func (g *Registry) JoinedLater(v *roomview.View) (devices []ordering.DeviceKey) {
 	for _, id := range v.Followed {
 		offer, r := v.OfferOf(id, ordering.DeviceKey{}), g.Room(id)
-		if offer == nil || r == nil || !r.View().Inside() {
+		if offer == nil || r == nil {
 			continue
 		}
-		successor := r.View()
+		successors := []*roomview.View{r.View(), g.Newest(r).View()}
 		for _, m := range v.Members {
-			takesPart := successor.Member[m.Device] && !successor.Bars(m.Device)
-			if takesPart && !slices.Contains(offer.Kept, m.Device) {
+			takesPart := func(s *roomview.View) bool { return s.Inside() && s.Member[m.Device] && !s.Bars(m.Device) }
+			if slices.ContainsFunc(successors, takesPart) && !slices.Contains(offer.Kept, m.Device) {
 				devices = append(devices, m.Device)
 			}
 		}

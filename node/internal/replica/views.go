@@ -106,6 +106,9 @@ func (vs *views) publish() {
 	} else {
 		vs.fillMembers(v)
 	}
+	if v.Legacy != nil { // a finder may have renamed the room
+		v.Meta.Name = v.Legacy.Name
+	}
 	v.RemovedAdmitter = cmp.Or(vs.strangers.removedAdmitter(), v.Uninvited[v.Origin.Device])
 	v.Pair.SaidLeft = vs.saidLeft
 	if sameMembers && v.SameTopology(old) {
