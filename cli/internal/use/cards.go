@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -14,6 +15,7 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/client/terminal/cards"
+	"tertulia/internal/earlier"
 	"tertulia/internal/locale"
 	"tertulia/internal/meeting/card"
 )
@@ -27,6 +29,7 @@ func cardsCommand(env command.Env) *cobra.Command {
 		Short: "List the polls, elections, lists and minutes of a room, or show one",
 		Long: fmt.Sprintf(
 			"List a room's voter roll, its open votes, lists and minutes, and its %d newest cards. "+
+				"The cards from before the room was continued come first. "+
 				"With an ID, show that card with all names.", chat.MaxCards),
 	}
 	flags := addClientFlags(cmd)
@@ -61,6 +64,10 @@ func cardsCommand(env command.Env) *cobra.Command {
 			q.Open = true
 			q.Roll = true
 			q.Newest = chat.MaxCards
+			q.IDs, err = earlierCardIDs(ctx, c, room.Continues)
+			if err != nil {
+				return err
+			}
 		}
 		found, err := cards.Read(ctx, c, q)
 		switch {
@@ -105,4 +112,21 @@ func cardWords(c *chat.Card, whole bool) string {
 		lines[i] = terminal.Escape(lines[i])
 	}
 	return strings.Join(lines, "\n")
+}
+
+// earlierCardIDs returns the IDs under which a successor shows the newest cards of the given earlier rooms, which are ordered newest
+// first. It omits voter rolls, because the successor has a copy.
+func earlierCardIDs(ctx context.Context, node chat.Cards, rooms []string) (ids []string, err error) {
+	for _, room := range rooms {
+		found, err := node.Cards(ctx, chat.CardQuery{Room: room, Newest: chat.MaxCards})
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range slices.Backward(found) {
+			if c.Type != chat.CardRoll && len(ids) < chat.MaxCards {
+				ids = append(ids, earlier.ID(c.ID, room))
+			}
+		}
+	}
+	return ids, nil
 }
