@@ -46,12 +46,12 @@ func decodeNote(note []byte) (runs []ordering.Run) {
 }
 
 // noteChannels returns the channels in which this device introduces itself to absent members that may not know it, and the
-// channel in which it reads the introductions of devices that cannot find it in group, the room's channel. While no member is
-// connected, it also reads that channel for the proof of its own removal.
+// channel in which it reads the introductions of devices that cannot find it in group, the room's channel. In a group,
+// it also reads that channel for the proof of its own removal.
 func noteChannels(r *replica.Room, state roomState, group p2p.Channel) (channels []p2p.Channel) {
 	own := r.AddresseeKey()
 	mayBeMissed := group.Role == p2p.AsSeeker || len(r.Addressees(state.past.Unaware)) > 0
-	mayBeRemoved := !r.View().Private() && len(r.View().Connected) == 0
+	mayBeRemoved := !r.View().Private() // the connected members may not know of the removal either
 	if own != nil && (mayBeMissed || mayBeRemoved) {
 		channels = append(channels, p2p.Channel{Role: p2p.AsAddressee, Secret: [32]byte(own.Seed())})
 	}

@@ -46,12 +46,20 @@ func (r *Room) expel(ctx context.Context, purpose clientid.Purpose, device order
 
 // pushRemovals sends each removed device that still tries to share the room its removal entry, once per
 // connection. A device that has left gets its Leave entry, as a confirmation, and because a restored backup may lack it.
+// If this device was removed, the guests that it has admitted since get that removal.
 func (s *strangers) pushRemovals() {
 	if s.state.meta.State != string(chat.Joined) {
 		return
 	}
 	g := s.state.core.Graph()
 	for d, p := range s.Host.Connections.Sharing(s.ID) {
+		if s.isStrandedGuest(d) {
+			if s.expelled[d] != p.Session {
+				s.expelled[d] = p.Session
+				s.pushRun(s.removalRun, d)
+			}
+			continue
+		}
 		if g.Keeps(d) {
 			delete(s.expelled, d) // the device may leave again during this connection
 			continue
@@ -182,7 +190,7 @@ func (s *strangers) learnRemoval(v ordering.Verified) bool {
 		s.Log.Warn("could not store that this device was removed", "err", err)
 		return false
 	}
-	s.setRemoval(v.Run().First())
+	s.setRemoval(v.Run())
 	s.state.core.ShowRemoval(s.Host.Now(), s.state.removal)
 	return true
 }
@@ -212,8 +220,10 @@ func (s *strangers) forgetRemovalIfReadmitted() {
 	s.state.core.ShowRemoval(s.Host.Now(), s.state.removal)
 }
 
-// setRemoval records e as the removal of this device that is not in the graph.
-func (s *strangers) setRemoval(e *ordering.Entry) {
+// setRemoval records run as the removal of this device that is not in the graph.
+func (s *strangers) setRemoval(run ordering.Run) {
+	e := run.First()
+	s.removalRun = run
 	decision, _ := entrytext.DecisionIn(e)
 	s.state.removal = e.Ref()
 	s.removedAtMS = e.WallMS
@@ -247,7 +257,7 @@ func (s *strangers) loadRemoval(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.setRemoval(run.First())
+	s.setRemoval(run)
 	return nil
 }
 

@@ -2,6 +2,7 @@ package replica
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -28,16 +29,19 @@ type RemovalNotice struct {
 	Expires   time.Time
 }
 
-// RemovalNotices returns the proofs of the recent removals that this device has written, or of all if it keeps the group going.
-// It omits those that this device has shown to the removed device since it started.
+// RemovalNotices returns the proofs of the recent removals and unlinkings that this device has written, or of all if it keeps
+// the group going. It omits those that this device has shown to the removed device since it started.
 func (r *Room) RemovalNotices(ctx context.Context) ([]RemovalNotice, error) {
 	v := r.View()
-	if len(v.RemovedAtMS) == 0 || !v.Inside() {
+	if len(v.RemovedAtMS)+len(v.UnlinkedAtMS) == 0 || !v.Inside() {
 		return nil, nil
 	}
+	dates := make(map[ordering.DeviceKey]int64)
+	maps.Copy(dates, v.RemovedAtMS)
+	maps.Copy(dates, v.UnlinkedAtMS)
 	return ask(ctx, r.calls, func() (notices []RemovalNotice) {
 		g := r.core.Graph()
-		for d, atMS := range v.RemovedAtMS {
+		for d, atMS := range dates {
 			removal, isRemoved := g.Removal(d)
 			owner, hasOwner := v.Authors.Owner(d)
 			expires := time.UnixMilli(atMS).Add(RemovalNoticePeriod)

@@ -54,6 +54,7 @@ type strangers struct {
 	shownLeave   shownLeave                    // see oldleave.go
 
 	appointed   map[ordering.DeviceKey]voucher // administrators whose appointment was pushed, but is not in the graph
+	removalRun  ordering.Run                   // the run of state.removal
 	removedAtMS int64                          // the date of state.removal
 	removerName string                         // the name that the author of state.removal gave in it, or ""
 

@@ -19,6 +19,9 @@ import (
 // removal, and answers in the same way. So does a member that has admitted a newcomer by the removed member's invite.
 //
 // The same happens if an administrator approves a newcomer while another one withdraws that administrator's rights.
+//
+// A newcomer at another home never meets those members, because they do not search for it. The removed device therefore
+// pushes its own removal to the newcomer.
 
 // rejection records that a member has answered this device's introduction with the removal or demotion of an admitter.
 // It is stored, because that member may be off for weeks.
@@ -52,6 +55,27 @@ func (s *strangers) reject(peer, admitted ordering.DeviceKey, admission voucher)
 	}
 }
 
+// isStrandedGuest reports whether this device has admitted d after its own removal, which is not in the graph, and no member
+// from before that removal is known to have the Admit.
+func (s *strangers) isStrandedGuest(d ordering.DeviceKey) bool {
+	g, self := s.state.core.Graph(), s.state.device
+	if s.state.removal == (ordering.Ref{}) || g.HoldsRef(s.state.removal) {
+		return false
+	}
+	cameLater := func(d ordering.DeviceKey) bool {
+		sinceMS, _ := g.MemberSince(d)
+		return sinceMS >= s.removedAtMS
+	}
+	if !g.IsMember(d) || !cameLater(d) {
+		return false
+	}
+	admit := g.NewestAdmission(d)
+	knowsGuest := func(m dag.Member) bool {
+		return m.Device != self && !cameLater(m.Device) && s.state.core.Holds(m.Device, admit.EntryID)
+	}
+	return admit.Origin.Device == self && !slices.ContainsFunc(g.Members(), knowsGuest)
+}
+
 // rejectReturn is like reject, for the verified run v from a device that has left and shares the room only because it has a seat.
 func (s *strangers) rejectReturn(peer ordering.DeviceKey, v ordering.Verified) {
 	g := s.state.core.Graph()
@@ -80,8 +104,9 @@ func isAdmitted(g *dag.Graph, d ordering.DeviceKey) bool {
 }
 
 // noteRejection records a rejection if the verified run v, which a member has pushed, removes or demotes one of the
-// devices through which this device was admitted. It reports whether v must stay out of the graph. Where the Admit needed an
-// administrator, v would end this device's membership there, and the user could not write until the next admission.
+// devices through which this device was admitted. It reports whether v must stay out of the graph. If the admitter pushed v,
+// the rejection would end with the admitter's departure from the graph. Where the Admit needed an administrator,
+// v would end this device's membership there, and the user could not write until the next admission.
 func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) (keepOut bool) {
 	e := v.Run().First()
 	admitter, revokes := e.Excludes()
@@ -99,7 +124,8 @@ func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) 
 	}
 	_, isUnaware := s.Host.Connections.Unaware(s.ID)[from]
 	_, shares := s.Host.Connections.Sharing(s.ID)[from]
-	isRejected := isUnaware || shares && !s.takesForMember(from)
+	isStranded := from == admitter && !demotes && s.isAdmittedAfter(e)
+	isRejected := isStranded || isUnaware || shares && !s.takesForMember(from)
 	if isRejected {
 		s.setRejection(rejection{member: from, admitter: admitter, cause: e.ID()})
 	}
@@ -109,7 +135,15 @@ func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) 
 		return s.learnRemoval(v)
 	}
 	voidsAdmit := demotes || g.HasRule(ordering.Ask)
-	return voidsAdmit && isRejected
+	return isStranded || voidsAdmit && isRejected
+}
+
+// isAdmittedAfter reports whether the device that the entry removal removes has admitted this device later, by the wall clocks.
+func (s *strangers) isAdmittedAfter(removal *ordering.Entry) bool {
+	g, self := s.state.core.Graph(), s.state.device
+	removed, _ := removal.Excludes()
+	sinceMS, _ := g.MemberSince(self)
+	return g.NewestAdmission(self).Origin.Device == removed && sinceMS >= removal.WallMS && !g.HoldsRef(removal.Ref())
 }
 
 // removedAdmitter returns the removed or demoted device because of which the members reject this device, or the zero key.
@@ -130,7 +164,7 @@ func (s *strangers) removedAdmitter() ordering.DeviceKey {
 		isStray := slices.Contains(g.Strays(), m.Device) // a stray may be rejected too
 		return isOther && holdsBoth && !mayHaveLostAdmit && !isStray
 	}
-	isAccepted := s.takesForMember(r.member) || slices.ContainsFunc(g.Members(), hasAccepted)
+	isAccepted := r.member != r.admitter && s.takesForMember(r.member) || slices.ContainsFunc(g.Members(), hasAccepted)
 	isOutside := s.state.meta.State != string(chat.Joined) && !s.state.asking()
 	if isAccepted || hasGone || isOutside {
 		s.setRejection(rejection{})
