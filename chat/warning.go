@@ -172,8 +172,8 @@ const (
 	// WarnRemovedCreator means that the removed computer of Members had created the room, and has made changes that its removal
 	// did not know. They stay in effect, unless the room is continued. It is reported for 30 days.
 	WarnRemovedCreator WarningKind = "removed-creator"
-	// WarnInviteEnded means that the newest invite that this device has made no longer works, because another device of
-	// Members, who had been removed before, was removed too. It is reported for a week, or until the next invite.
+	// WarnInviteEnded means that an invite that this device has made no longer works, because a device of Members was unlinked,
+	// or was removed after its owner. It is reported for a week, or until the next invite.
 	WarnInviteEnded WarningKind = "invite-ended"
 	// WarnReordered means that a recovery on another device has replaced this device's final order, so that positions and
 	// results may have changed. It is reported for a day.

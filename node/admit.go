@@ -121,5 +121,8 @@ func (n handler) answersJoins(ctx context.Context, r *replica.Room, d ordering.D
 	if v.Meta.State != string(chat.Joined) {
 		return false
 	}
+	if !v.Member[d] && n.devices.Removed() { // the unlinking has yet to reach this room
+		return false
+	}
 	return v.Self || n.host.Mailbox || v.Member[d] && following.IsCutOff(ctx, n.rooms, r, n.host.Device)
 }

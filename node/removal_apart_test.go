@@ -820,3 +820,55 @@ func TestLastWordsOfANewcomerThatOnlyARemovedMemberHasReachTheOthers(t *testing.
 		ana.wantFile(file, chat.FileHere)
 	})
 }
+
+func TestAuthorIsWarnedOnlyIfAnUnlinkingEndsItsInvite(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		rosa := start(t, loopback(t, "rosa-pc"))
+		rosa.succeeds(rosa.SetUsername(t.Context(), "Rosa"))
+		rosa.join(ana.invite(chat.InviteOptions{}))
+		ana.invite(chat.InviteOptions{}) // outlasts the unlinking, as does Bob's
+		bob.invite(chat.InviteOptions{})
+		switchOff(rosa.linkNew("laptop"))
+		time.Sleep(meetingTime)
+		rosa.succeeds(rosa.RemoveDevice(t.Context(), "laptop"))
+		time.Sleep(meetingTime)
+		if of, _ := ana.warned(chat.WarnInviteEnded); of != "Rosa" {
+			t.Errorf("Ana's warning names %q", of)
+		}
+		ana.invite(chat.InviteOptions{})
+		time.Sleep(meetingTime)
+		for _, r := range []*rig{ana, bob, rosa} {
+			if _, isWarned := r.warned(chat.WarnInviteEnded); isWarned {
+				t.Errorf("%s is warned", r.NodeID())
+			}
+		}
+	})
+}
+
+func TestDeviceThatKnowsOfItsUnlinkingFromOneRoomAdmitsNobodyToAnother(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop, bob)
+		other := desk.create("other")
+		laptop.untilInside(other.ID)
+		link := laptop.invite(chat.InviteOptions{Room: other.ID})
+		switchOff(laptop)
+		desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
+		time.Sleep(meetingTime)
+		switchOff(desk)
+		switchOn(laptop)
+		time.Sleep(meetingTime)
+		laptop.wantState(chat.Joined, chat.WaitRemoved)
+
+		guest := start(t, loopback(t, "guest"))
+		must(guest.JoinRoom(t.Context(), link))(t)
+		time.Sleep(meetingTime)
+		if guest.state(other.ID).State == chat.Joined {
+			t.Error("the unlinked device has admitted the guest")
+		}
+	})
+}

@@ -177,7 +177,7 @@ func trustWarning(w chat.Warning) (message, hint string) {
 		hint = "If they should stay, an administrator must send them a new invite (tertulia invite)."
 		return message, hint
 	case chat.WarnInviteEnded:
-		message = fmt.Sprintf("Your newest invite no longer works: another computer of %s turned up and was removed too.", people)
+		message = fmt.Sprintf("An invite of yours no longer works, because a computer of %s was removed and may know it.", people)
 		return message, "If somebody still needs the invite, send them a new one (tertulia invite)."
 	case chat.WarnUninvited:
 		message = fmt.Sprintf("New messages no longer reach %s: they joined through a member who had already been removed.", people)

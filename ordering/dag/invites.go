@@ -146,17 +146,24 @@ func (m *membership) ended(set *facts, made int) bool {
 		return true
 	}
 	for i, f := range m.where(set, func(f *fact) bool { return f.endsInvites }) {
-		ends := f.past.has(made) && !(f.action == ordering.Restrict && m.isAdmin(f.past, invite.author))
-		// Limit the effect of unlinking a device, or any member could invalidate all invites.
-		if f.consented && !m.isAdmin(f.past, f.author) {
-			ends = ends && (m.admittedWith(f.past, f.device, invite) || m.admittedWith(f.past, f.author, invite))
-		}
+		ends := m.endsEarlierInvite(f, made)
 		byRemovedDevice := f.device == invite.author && !invite.past.has(i)
 		if (ends || byRemovedDevice) && m.inEffect(set, i) && !m.mutantInviteOutlives() {
 			return true
 		}
 	}
 	return m.revoked(set, invite.invite.Key)
+}
+
+// endsEarlierInvite reports whether f, which ends invites, has the invite at index made in its causal past and applies to it.
+func (m *membership) endsEarlierInvite(f *fact, made int) bool {
+	invite := &m.list[made]
+	ends := f.past.has(made) && !(f.action == ordering.Restrict && m.isAdmin(f.past, invite.author))
+	// Limit the effect of unlinking a device, or any member could invalidate all invites.
+	if f.consented && !m.isAdmin(f.past, f.author) {
+		return ends && (m.admittedWith(f.past, f.device, invite) || m.admittedWith(f.past, f.author, invite))
+	}
+	return ends
 }
 
 // admittedWith reports whether d was admitted with the given invite.
@@ -264,28 +271,38 @@ type LostInvite struct {
 	EndedMS int64              // the wall clock of that removal
 }
 
-// LostInvite returns the newest invite of author that is not used up, if a later removal has ended it.
+// LostInvite returns the newest invite of author that a removal has ended while it was valid. It returns none if author has
+// made another invite since that removal, and that invite is not used up.
 func (g *Graph) LostInvite(author ordering.DeviceKey) (lost LostInvite, isLost bool) {
 	m := &g.members
-	newest := -1
+	var unused []int
 	for i, f := range m.where(m.all, func(f *fact) bool { return f.kind == ordering.KindInvite && f.author == author }) {
 		if f.invite.Uses == 0 || m.used(m.all, f.invite.Key) < f.invite.Uses {
-			newest = i
+			unused = append(unused, i)
 		}
 	}
-	if newest < 0 {
+	if len(unused) == 0 {
 		return lost, false
 	}
-	made := &m.list[newest]
-	if !m.ended(m.all, newest) || m.revoked(m.all, made.invite.Key) {
-		return lost, false
-	}
+	newest := unused[len(unused)-1]
 	for i, removal := range m.where(m.all, (*fact).removes) {
-		if removal.past.has(newest) && m.inEffect(m.all, i) {
-			return LostInvite{Invite: made.invite, TS: made.at.TS, Removed: removal.device, EndedMS: removal.wallMS}, true
+		if !removal.past.has(newest) || !m.inEffect(m.all, i) {
+			continue
+		}
+		for _, at := range slices.Backward(unused) {
+			made := &m.list[at]
+			hadExpired := made.invite.ExpiresMS > 0 && made.invite.ExpiresMS <= removal.wallMS
+			if hadExpired || !m.endsEarlierInvite(removal, at) {
+				continue
+			}
+			if !m.ended(removal.past, at) && !m.revoked(m.all, made.invite.Key) {
+				lost = LostInvite{Invite: made.invite, TS: made.at.TS, Removed: removal.device, EndedMS: removal.wallMS}
+				isLost = true
+				break
+			}
 		}
 	}
-	return lost, false
+	return lost, isLost
 }
 
 // used returns how many devices an invite has admitted.

@@ -89,7 +89,7 @@ const (
 	MailboxAway      = "You can write and read, but no message is confirmed until {{.Names}} can be reached again."
 	MailboxDropped   = "The mailbox {{.Names}} no longer keeps this conversation. Ask its owner."
 	MailboxWaits     = "{{.Names}} was probably restored or moved. Messages are confirmed when every member has been online."
-	SettlerRestored  = "{{.Names}} was restored or moved. Messages are usually confirmed again once every member has been online together with it. If not, an admin can repair delivery."
+	SettlerRestored  = "The computer of {{.Names}} was restored or moved. Messages are usually confirmed again once every member has been online together with it. If not, an admin can repair delivery."
 	MailboxRestored  = "{{.Names}} was restored from an older backup. You can write and read, but no message is confirmed until an admin repairs delivery."
 	RestoredHere     = "This computer was restored or moved. It will confirm messages again once it has connected to {{.Names}}."
 	Repair           = "Repair delivery"

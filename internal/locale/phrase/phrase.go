@@ -770,7 +770,7 @@ const (
 	OldVoterRepair  = "You can repair that in the conversation’s info."
 	NoApproval      = "This group has no admin any more, so new members need no approval. Earlier invites have ended. Whoever gets a new invite, or has a code for phones, can join."
 	RemovedAgain    = "The return of {{.Names}} no longer counts, because an earlier removal has arrived from another computer. If they should stay, send them a new invite."
-	InviteEnded     = "Your newest invite no longer works: another computer of {{.Names}} turned up and was removed too. If somebody still needs the invite, send them a new one."
+	InviteEnded     = "An invite of yours no longer works, because a computer of {{.Names}} was removed and may know it. If somebody still needs the invite, send them a new one."
 	Reordered       = "The order here was replaced by that of the computer that last repaired it. Messages may have moved, and poll results that were final may have changed."
 	VoidAdmission   = "Somebody who was no longer an admin has let in {{.Names}}, who could read the messages until then. New messages do not reach them, unless an admin lets them in again."
 	Uninvited       = "New messages no longer reach {{.Names}}: they joined through a member who had already been removed. Send them a new invite, or have an admin remove them."

@@ -74,6 +74,13 @@ func (vs *views) lostInvite(v *roomview.View) *dag.LostInvite {
 	if !isLost {
 		return nil
 	}
+	if _, isUnlinked := v.UnlinkedAtMS[lost.Removed]; isUnlinked {
+		removal, _ := vs.state.core.Graph().Removal(lost.Removed)
+		if v.Private() || removal.Origin.Device == v.Origin.Device { // the user was told before unlinking
+			return nil
+		}
+		return &lost
+	}
 	removedAt := vs.ownerRemovedAt(v, lost.Removed)
 	if removedAt == 0 || removedAt > lost.TS {
 		return nil

@@ -105,8 +105,8 @@ type View struct {
 	// owner. The value is that administrator's device. It is zero for a device that had been removed from the room that this one
 	// continues.
 	Missed map[ordering.DeviceKey]ordering.DeviceKey
-	// LostInvite is this device's newest invite, if it was made after a person's removal and has ended with the removal of
-	// another device of that person. Otherwise it is nil.
+	// LostInvite is an invite of this device that has ended unannounced: with an unlinking, or with the removal of a device
+	// whose owner was removed before the invite was made. It is nil once this device has made another invite.
 	LostInvite *dag.LostInvite
 	// RemovedAgain is the result of dag.Graph.RemovedAgain.
 	RemovedAgain map[ordering.DeviceKey]int64
