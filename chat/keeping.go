@@ -26,6 +26,9 @@ type Keeping struct {
 	Others      []string  // the titles of the other keepers
 	// SettlesLater means that Settles takes effect only once most of the current voters have been online together.
 	SettlesLater bool
+	// Awaited has the titles of the members that this computer must meet before it settles the order again, because it was
+	// restored or moved. It takes precedence over SettlesLater.
+	Awaited []string
 	// MailboxPort is the TCP and UDP port on which the keeper's mailbox listens. It is 0 unless HoldsDirect is set.
 	MailboxPort int
 }

@@ -106,6 +106,9 @@ func (n *Node) Keeping(ctx context.Context, ref string) (chat.Keeping, error) {
 	isUndesignated := func(voter ordering.Origin) bool { return !slices.Contains(v.Settlers, voter.Device) }
 	hasSeat := slices.Contains(v.Order.Voters, v.Origin)
 	k.SettlesLater = k.Settles && (!hasSeat || slices.ContainsFunc(slices.Concat(v.Order.Voters, v.Order.Outgoing), isUndesignated))
+	if v.SettlesAfterRestore() {
+		k.Awaited = v.TitlesOf(v.Witnesses())
+	}
 	for _, d := range slices.SortedFunc(maps.Keys(v.Keepers), ordering.DeviceKey.Compare) {
 		if d != self && v.IsKeeper(d) {
 			k.Others = append(k.Others, v.ComputerOf(d))

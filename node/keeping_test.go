@@ -552,3 +552,25 @@ func TestKeeperGoesOnHoldingTheDirectMessagesOfMembersWhoHaveYetToFollow(t *test
 		}
 	})
 }
+
+func TestRestoredKeeperNamesOnlyTheMembersThatItMustMeet(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, _ := familyWithKeeper(t)
+		switchOn(bob)
+		time.Sleep(time.Minute)
+		saved := ana.backup()
+		switchOff(ana, bob)
+		ana.restore(saved)
+		switchOn(ana)
+		ana.tell("hello")
+		time.Sleep(time.Minute)
+		awaited := ana.untilWarned(chat.WarnRestored).Members
+		if of, isWarned := ana.warned(chat.WarnMajority); isWarned {
+			t.Errorf("Ana is told that the return of %s is enough", of)
+		}
+		if k := must(ana.Keeping(t.Context(), lobby))(t); !slices.Equal(k.Awaited, awaited) {
+			t.Errorf("the keeping is %+v, but Ana waits for %q", k, awaited)
+		}
+	})
+}

@@ -78,6 +78,7 @@ func Keeping(k *chat.Keeping) *pb.Keeping {
 		Internet:     string(k.Reach.Internet),
 		Others:       k.Others,
 		SettlesLater: k.SettlesLater,
+		Awaited:      k.Awaited,
 		MailboxPort:  int32(k.MailboxPort),
 	}
 }
@@ -92,6 +93,7 @@ func ChatKeeping(k *pb.Keeping) chat.Keeping {
 		Reach:        chat.LinkReach{Scope: chat.LinkScope(k.GetScope()), Internet: chat.InternetState(k.GetInternet())},
 		Others:       k.GetOthers(),
 		SettlesLater: k.GetSettlesLater(),
+		Awaited:      k.GetAwaited(),
 		MailboxPort:  int(k.GetMailboxPort()),
 	}
 }

@@ -10641,7 +10641,10 @@ type Keeping struct {
 	// settles takes effect only once most of the current voters have been online together.
 	SettlesLater bool `protobuf:"varint,8,opt,name=settles_later,json=settlesLater,proto3" json:"settles_later,omitempty"`
 	// The TCP and UDP port of the mailbox, with holds_direct.
-	MailboxPort   int32 `protobuf:"varint,9,opt,name=mailbox_port,json=mailboxPort,proto3" json:"mailbox_port,omitempty"`
+	MailboxPort int32 `protobuf:"varint,9,opt,name=mailbox_port,json=mailboxPort,proto3" json:"mailbox_port,omitempty"`
+	// The members that this computer must meet before it settles the order again, because it was restored or moved.
+	// It takes precedence over settles_later.
+	Awaited       []string `protobuf:"bytes,10,rep,name=awaited,proto3" json:"awaited,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10737,6 +10740,13 @@ func (x *Keeping) GetMailboxPort() int32 {
 		return x.MailboxPort
 	}
 	return 0
+}
+
+func (x *Keeping) GetAwaited() []string {
+	if x != nil {
+		return x.Awaited
+	}
+	return nil
 }
 
 type DevicesRequest struct {
@@ -18530,7 +18540,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x11GetKeepingRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\"D\n" +
 	"\x12GetKeepingResponse\x12.\n" +
-	"\akeeping\x18\x01 \x01(\v2\x14.tertulia.v1.KeepingR\akeeping\"\x87\x02\n" +
+	"\akeeping\x18\x01 \x01(\v2\x14.tertulia.v1.KeepingR\akeeping\"\xa1\x02\n" +
 	"\aKeeping\x12\x0e\n" +
 	"\x02on\x18\x01 \x01(\bR\x02on\x12\x18\n" +
 	"\asettles\x18\x02 \x01(\bR\asettles\x12!\n" +
@@ -18541,7 +18551,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\binternet\x18\x06 \x01(\tR\binternet\x12\x16\n" +
 	"\x06others\x18\a \x03(\tR\x06others\x12#\n" +
 	"\rsettles_later\x18\b \x01(\bR\fsettlesLater\x12!\n" +
-	"\fmailbox_port\x18\t \x01(\x05R\vmailboxPort\"\x10\n" +
+	"\fmailbox_port\x18\t \x01(\x05R\vmailboxPort\x12\x18\n" +
+	"\aawaited\x18\n" +
+	" \x03(\tR\aawaited\"\x10\n" +
 	"\x0eDevicesRequest\"@\n" +
 	"\x0fDevicesResponse\x12-\n" +
 	"\adevices\x18\x01 \x03(\v2\x13.tertulia.v1.DeviceR\adevices\"-\n" +

@@ -23,6 +23,9 @@ func Keeping(k *chat.Keeping) (lines []string) {
 		}
 	}
 	switch {
+	case len(k.Awaited) > 0:
+		lines = append(lines, "It was restored or moved, and will settle the order again once these members have been online: "+
+			listAll(k.Awaited)+".")
 	case k.SettlesLater:
 		lines = append(lines, "It will settle the order once most of the current voters have been online together.")
 	case k.Settles:

@@ -79,7 +79,8 @@ func mailboxRestored(w chat.Warning, mailbox string) (message, hint string) {
 		action = "Remove it as a voter"
 	}
 	if w.Member { // a member's new instance inherits the vote once all members have been online (P14)
-		message = List(w.Members) + " was restored or moved. It settles the message order, so no messages become final for now."
+		message = "The computer of " + List(w.Members) + " was restored or moved. " +
+			"It settles the message order, so no messages become final for now."
 		hint = fmt.Sprintf("That usually ends once every member has been online together with it. If it does not, an administrator "+
 			"can run this, after which newer messages may change position: tertulia mailbox settle %s --room %.12s --lost", mailbox, w.RoomID)
 		return message, hint

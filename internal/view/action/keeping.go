@@ -87,6 +87,8 @@ func (s Set) keepingLines(k *chat.Keeping, isAdmin bool) []string {
 	}
 	lines := []string{roomtext.OwnReachText(s.Lang, k.Reach), files, direct}
 	switch {
+	case len(k.Awaited) > 0:
+		lines = append(lines, s.Lang.Tr(phrase.RestoredHere, locale.Args{"Names": s.Lang.Names(k.Awaited)}))
 	case k.SettlesLater:
 		lines = append(lines, s.Lang.Tr(phrase.KeepSettlesLater))
 	case k.Settles:

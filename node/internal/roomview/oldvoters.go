@@ -67,11 +67,22 @@ func (v *View) AwaitedNames() []string {
 	if !v.Order.Inheriting {
 		return v.NamesOf(v.Order.WaitingFor)
 	}
+	return v.NamesOf(v.Witnesses())
+}
+
+// Witnesses returns the devices that this restored or moved device has yet to meet.
+func (v *View) Witnesses() []ordering.Origin {
 	witnesses := make([]ordering.Origin, len(v.Order.Awaited))
 	for i, d := range v.Order.Awaited {
 		witnesses[i].Device = d
 	}
-	return v.NamesOf(witnesses)
+	return witnesses
+}
+
+// SettlesAfterRestore reports whether this device is a mailbox or a designated voter that was restored or moved, and makes no
+// message final until it has met all [View.Witnesses].
+func (v *View) SettlesAfterRestore() bool {
+	return len(v.Order.Awaited) > 0 && (v.Kept || slices.Contains(v.Settlers, v.Origin.Device))
 }
 
 // waitingForWitnesses returns the status of a room whose only vote this device has not inherited yet (P14).

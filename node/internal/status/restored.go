@@ -16,11 +16,8 @@ func restoreWarnings(v *roomview.View, tracked bool) []chat.Warning {
 	var w chat.Warning
 	var who []ordering.Origin
 	switch old := replacedSettlers(v); {
-	case len(v.Order.Awaited) > 0 && (v.Kept || slices.Contains(v.Settlers, v.Origin.Device)):
-		w.Kind = chat.WarnRestored
-		for _, d := range v.Order.Awaited {
-			who = append(who, ordering.Origin{Device: d})
-		}
+	case v.SettlesAfterRestore():
+		w.Kind, who = chat.WarnRestored, v.Witnesses()
 	case v.Kept && lacksVote(v):
 		w.Kind = chat.WarnMailboxWaits
 	case !v.Inside() || v.Kept:

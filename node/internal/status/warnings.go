@@ -126,7 +126,7 @@ func (rp *Reporter) majorityWarnings(ctx context.Context, v *roomview.View) []ch
 	switch {
 	case len(away) == 0:
 		return nil
-	case v.Room.Waiting.Restored, settlersAre(v, away): // these causes have warnings of their own
+	case v.Room.Waiting.Restored, v.SettlesAfterRestore(), settlersAre(v, away): // these causes have warnings of their own
 		return nil
 	case v.Unaccepted(): // the voters' return would not help
 		return nil
