@@ -95,6 +95,9 @@ func Elsewhere(s chat.InternetState) string {
 	if s.IsOff() {
 		return "To reach members in other networks, use --internet on both sides, a mailbox or a relay (--use-relay)."
 	}
+	if s == chat.InternetRandomPorts {
+		return randomHere + " " + notBetweenHotspots + " " + hotspotHint
+	}
 	return "Members in other networks also need --internet, a mailbox or a relay (--use-relay). " +
 		"If they have one of these and are online, ask for a new invite: " +
 		"the members may have changed, or may have removed this device."
@@ -130,7 +133,7 @@ func barrier(b chat.Barrier) (cause, hint string) {
 		return "This node does not search for members in other networks.", searchHint
 	case chat.BarrierInviterOff:
 		return "The invite was created while the search for members in other networks was off.",
-			searchHint + " That needs no new invite. " +
+			`Ask the inviter to use --internet, or to turn on "Find people over the internet". That needs no new invite. ` +
 				"If the inviter has already turned the search on, ask for a new invite."
 	case chat.BarrierBlocked:
 		return udpBlocked, detourHint

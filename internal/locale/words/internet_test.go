@@ -30,3 +30,13 @@ func TestHotspotHintHasACompleteCommandForAnotherComputer(t *testing.T) {
 		t.Error(hint)
 	}
 }
+
+func TestNodeThatSearchesIsNotToldToTurnTheSearchOn(t *testing.T) {
+	_, hint := OutOfReach(chat.Warning{Kind: chat.WarnOutOfReach, Barrier: chat.BarrierInviterOff})
+	if !strings.HasPrefix(hint, "Ask the inviter") {
+		t.Errorf("a guest is told: %s", hint)
+	}
+	if text := Elsewhere(chat.InternetRandomPorts); strings.Contains(text, "--internet") {
+		t.Errorf("a node at a hotspot is told: %s", text)
+	}
+}
