@@ -90,3 +90,31 @@ func TestEarlierMessagesKeepTheirReaders(t *testing.T) {
 		}
 	})
 }
+
+func TestLinkedDevicesAgreeThatTheLaterOfTwoRivalSuccessorsCounts(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, desk := all[0], all[1], all[2]
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(ana, bob, desk, laptop)
+		var successors []chat.Room
+		for _, pair := range [][]*rig{{ana, desk}, {bob, laptop}} {
+			switchOn(pair...)
+			successors = append(successors, pair[0].continues())
+			pair[1].follows()
+			pair[0].tell("here")
+			time.Sleep(meetingTime)
+			switchOff(pair...)
+		}
+		switchOn(ana, bob, desk, laptop)
+		time.Sleep(2 * meetingTime)
+		for _, r := range []*rig{desk, laptop} {
+			first, second := r.state(successors[0].ID).Waiting.Reason, r.state(successors[1].ID).Waiting.Reason
+			if first != chat.WaitSuperseded || second == chat.WaitSuperseded {
+				t.Errorf("on %s, the first successor waits for %q, and the second for %q", r.NodeID(), first, second)
+			}
+		}
+	})
+}

@@ -1,6 +1,8 @@
 package devices
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -10,6 +12,7 @@ import (
 	"tertulia/node/devicebook"
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -210,5 +213,23 @@ func (ds *Devices) followToSuccessor(ctx context.Context, old, successor *replic
 			return err
 		}
 	}
-	return old.SetFollowed(ctx, successor.ID, true)
+	if err := old.SetFollowed(ctx, successor.ID, true); err != nil {
+		return err
+	}
+	return ds.preferLatestChoice(ctx, old)
+}
+
+// preferLatestChoice puts that successor of old last which the user has chosen last, on whichever device. The last one counts.
+func (ds *Devices) preferLatestChoice(ctx context.Context, old *replica.Room) error {
+	b, followed := ds.Book(), old.View().Followed
+	if len(followed) < 2 {
+		return nil
+	}
+	chosenAtMS := func(id ordering.RoomID) int64 { // a choice that the book still lacks has just been made here
+		return cmp.Or(b[people.ChoiceOf(people.ChoiceFollowed, id)].At, ds.host.Now().UnixMilli())
+	}
+	latest := slices.MaxFunc(followed, func(x, y ordering.RoomID) int {
+		return cmp.Or(cmp.Compare(chosenAtMS(x), chosenAtMS(y)), bytes.Compare(x[:], y[:]))
+	})
+	return old.SetFollowed(ctx, latest, true)
 }
