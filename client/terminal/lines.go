@@ -354,6 +354,9 @@ func RoomWords(r chat.Room) string {
 	if r.Unread > 0 {
 		text += fmt.Sprintf(", %d unread", r.Unread)
 	}
+	if r.VisibleHere {
+		text += ", visible to everybody on this network"
+	}
 	if r.State != chat.Joined {
 		text += "  (" + string(r.State) + ")"
 	}

@@ -54,9 +54,9 @@ const (
 	LeaveFollowing    = "You stop following, and return to the earlier conversation."
 
 	InviteSuccessor    = "New members can read the messages since the conversation was continued, and on a phone also the earlier ones."
-	RemovedButIncluded = "This computer was removed here, but the offer to continue includes it. Follow the offer to go on."
+	RemovedButIncluded = "This computer was removed here, but may take part in the continued conversation. Follow the offer to go on."
 	WaitWithdrawn      = "The offer has been withdrawn. Unless another member has followed it, leave this conversation to return to the earlier one."
-	WaitSuperseded     = "You have moved on to another continuation of this conversation. Messages here reach only those who came here, which may be nobody. Copy what you need, and leave this one."
+	WaitSuperseded     = "You have moved on to another continuation of this conversation. Messages here reach only those who came here, which may be nobody. If nobody else writes here, copy what you need, and leave."
 	WaitFollower       = "You can write here as soon as your computer meets somebody who has already followed to the new conversation. To return to the earlier one instead, leave this conversation."
 	CardEarlier        = "This was still open when the conversation was continued, and can no longer be used."
 	ExportParts        = "The earlier parts of the conversation have signatures of their own, and are in files beside this one."

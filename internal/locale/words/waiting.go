@@ -39,7 +39,7 @@ func Waiting(room string, w chat.Waiting) string {
 		return waitingForAnswer(w)
 	case chat.WaitSuperseded:
 		return "You have followed another offer since. Messages here reach only those who have followed this one, which may be nobody. " +
-			fmt.Sprintf("Copy what you need, and leave: tertulia rooms leave %.12s", room)
+			fmt.Sprintf("If nobody else uses this room, copy what you need, and leave: tertulia rooms leave %.12s", room)
 	case chat.WaitSplit:
 		return Split + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room) +
 			WithoutCreator(room)
@@ -258,7 +258,7 @@ func RoomWaiting(r *chat.Room) string {
 		return "Your last message, edit or deletion is not delivered while the block lasts. " + Waiting(r.ID, r.Waiting)
 	}
 	if MayFollowAfterRemoval(r) {
-		return "This computer was removed here, but the offer to continue the room includes it."
+		return "This computer was removed here, but may take part in the room that continues this one."
 	}
 	hasEnded := r.Waiting.Reason == chat.WaitRemoved || r.Waiting.Reason == chat.WaitOver
 	if hasEnded && isUnconfirmed(r.Last) {

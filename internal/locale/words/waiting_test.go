@@ -58,7 +58,7 @@ func TestOfferNamesEverybodyWhoIsLeftOut(t *testing.T) {
 
 func TestRemovedComputerThatAnOfferIncludesIsNotSentToItsRemover(t *testing.T) {
 	r := chat.Room{Waiting: chat.Waiting{Reason: chat.WaitRemoved, Members: []string{"Ana"}}, Offers: []chat.Offer{{Included: true}}}
-	if got := RoomWaiting(&r); strings.Contains(got, "Ana") || !strings.Contains(got, "offer") {
+	if got := RoomWaiting(&r); strings.Contains(got, "Ana") || !strings.Contains(got, "continues") {
 		t.Errorf("it says %q", got)
 	}
 }

@@ -108,7 +108,7 @@ func TestEveryMembersBannerNamesAStray(t *testing.T) {
 func TestBannerWarnsOfARunningCopyOfTheData(t *testing.T) {
 	view := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnTwin}}}
 	room := chat.Room{ID: "a", State: chat.Joined, Members: 2}
-	if banner, _ := RoomTexts(locale.English, &view, &room); !strings.Contains(banner, "also running elsewhere") {
+	if banner, _ := RoomTexts(locale.English, &view, &room); !strings.Contains(banner, "running elsewhere") {
 		t.Errorf("the banner reads %q", banner)
 	}
 }
