@@ -69,25 +69,55 @@ func TestNewcomersRecognizeEachOtherIfOnlyOneKnowsOfARemoval(t *testing.T) {
 	})
 }
 
+// replacedAlone replaces each of the stopped computers while nobody else is on, and returns the stopped replacements.
+func replacedAlone(t *testing.T, computers ...*rig) (laptops []*rig) {
+	t.Helper()
+	for _, old := range computers {
+		old.workAlone(func() {
+			laptop := old.linkNew("laptop")
+			time.Sleep(meetingTime)
+			laptop.succeeds(laptop.RemoveDevice(t.Context(), p2p.PeerIDOf(old.host.Device)))
+			time.Sleep(meetingTime)
+			laptop.stop()
+			laptops = append(laptops, laptop)
+		})
+	}
+	return laptops
+}
+
+func wantToReachEachOther(pair []*rig) {
+	for i, r := range pair {
+		id := r.say("hello").ID
+		pair[1-i].untilRead("hello", func(m chat.Message) bool { return m.ID == id })
+	}
+}
+
 func TestTwoReplacementsRecognizeEachOtherAlthoughEachHasMissedTheOther(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
-		var laptops []*rig
-		for _, old := range allOff(t, "Ana", "Ben") {
-			old.workAlone(func() {
-				laptop := old.linkNew("laptop")
-				time.Sleep(meetingTime)
-				laptop.succeeds(laptop.RemoveDevice(t.Context(), p2p.PeerIDOf(old.host.Device)))
-				time.Sleep(meetingTime)
-				laptop.stop()
-				laptops = append(laptops, laptop)
-			})
-		}
+		laptops := replacedAlone(t, allOff(t, "Ana", "Ben")...)
 		switchOn(laptops...)
-		for i, laptop := range laptops {
-			id := laptop.say("hello").ID
-			laptops[1-i].untilRead("hello", func(m chat.Message) bool { return m.ID == id })
+		wantToReachEachOther(laptops)
+	})
+}
+
+func TestTwoReplacementsRecognizeEachOtherAfterAnotherGroupHasToldOfTheUnlinkings(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		pair := acquainted(t, "Ana", "Ben")
+		cid := start(t, loopback(t, "Cid"))
+		link := must(cid.Invite(t.Context(), chat.InviteOptions{Room: cid.create("club").ID}))(t)
+		for _, r := range pair {
+			r.untilState(must(r.JoinRoom(t.Context(), link))(t).ID, chat.Joined)
 		}
+		time.Sleep(meetingTime)
+		switchOff(pair[0], pair[1], cid)
+		laptops := replacedAlone(t, pair...)
+		meetBriefly(cid, laptops[0])
+		meetBriefly(cid, laptops[1])
+		meetBriefly(cid, laptops[0])
+		switchOn(laptops...)
+		wantToReachEachOther(laptops)
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"crypto/ed25519"
 	"slices"
 
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
 
@@ -24,12 +25,19 @@ func (r *Room) Addressees(devices []ordering.DeviceKey) (keys [][32]byte) {
 		} else if !hasOwner {
 			continue
 		}
-		isSought := !v.IsOnline(d) && !v.Bars(d)
+		isSought := !v.IsOnline(d) && (!v.Bars(d) || r.isReplaced(v, d))
 		if isSought && !slices.Contains(keys, key) && len(keys) < maxAddressees {
 			keys = append(keys, key)
 		}
 	}
 	return keys
+}
+
+// isReplaced reports whether other rooms show that the owner of the member d has unlinked it, and has another device.
+func (r *Room) isReplaced(v *roomview.View, d ordering.DeviceKey) bool {
+	owner, hasOwner := v.Authors.Owner(d)
+	isOnlyUnlinked := v.Unlinked.Has(d) && !v.HasLeftBehind(d) && !v.Pair.Blocked
+	return hasOwner && isOnlyUnlinked && len(r.Siblings.DevicesOf(owner.Person)) > 0
 }
 
 // AddresseeKey returns the private key for the introductions that are addressed to this device, or nil if it has none.
