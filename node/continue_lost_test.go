@@ -201,3 +201,20 @@ func TestOfferOfANewcomerReachesAMemberWhoWasAway(t *testing.T) {
 		cidsLaptop.untilOffers(1)
 	})
 }
+
+func TestComputerThatWasLeftBehindCannotStartADirectConversation(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		switchOff(ana)
+		bob.continues("Ana")
+		switchOn(ana)
+		ana.host.Net.Meet(bob.Addrs())
+		ana.writeTo("Bob", "it is me")
+		time.Sleep(2 * meetingTime)
+		if request := bob.directWith("Ana"); request.ID != "" {
+			t.Errorf("Bob has the request %+v", request)
+		}
+	})
+}

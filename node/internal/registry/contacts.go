@@ -153,13 +153,13 @@ func (g *Registry) OwnerOf(d ordering.DeviceKey, name string) (storage.Author, b
 }
 
 // DevicesOf returns the member devices, across all rooms, that hold p's key, with the name used on each. p's
-// own signature is the proof.
+// own signature is the proof. A device that was left behind counts as removed from that room.
 func (g *Registry) DevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
 	homes := make(map[ordering.DeviceKey]string)
 	for _, r := range g.All() {
 		v := r.View()
 		for d := range v.Member {
-			if v.Meta.State != roomview.StateLeft && v.Authors.IsOwnDevice(d, p) {
+			if v.Meta.State != roomview.StateLeft && !v.HasLeftBehind(d) && v.Authors.IsOwnDevice(d, p) {
 				homes[d], _ = v.Authors.NameOf(d, p)
 			}
 		}
@@ -182,7 +182,7 @@ func (g *Registry) LastDevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]st
 		v := r.View()
 		for _, m := range v.Members {
 			_, isUnlinked := unlinked[m.Device]
-			isExcluded := v.Private() || m.Removed || isUnlinked
+			isExcluded := v.Private() || m.Removed || v.HasLeftBehind(m.Device) || isUnlinked
 			if !isExcluded && v.Authors.IsOwnDevice(m.Device, p) {
 				homes[m.Device], _ = v.Authors.NameOf(m.Device, p)
 			}
@@ -238,7 +238,7 @@ func (g *Registry) MayShareRoomWith(p ordering.PersonKey) bool {
 		}
 		hasOnlyLeft := v.IsLeft() && !v.Removed && !v.Private()
 		for d := range v.Member {
-			if (v.Inside() || hasOnlyLeft) && v.Authors.IsOwnDevice(d, p) {
+			if (v.Inside() || hasOnlyLeft) && !v.HasLeftBehind(d) && v.Authors.IsOwnDevice(d, p) {
 				return true
 			}
 		}
