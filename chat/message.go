@@ -90,7 +90,8 @@ type Message struct {
 	// The computer may be in other hands. Tag is set too.
 	LeftBehind bool
 	// Implied marks a redundant system message that is not displayed: in a direct conversation, one of the
-	// two people joined, or adopted the other's mailbox, or a keeper's mailbox was added or removed.
+	// two people joined, or adopted the other's mailbox, or a keeper's mailbox was added or removed. In a successor,
+	// it marks a removal that is repeated from the earlier room.
 	Implied  bool
 	Namesake Namesake // name clash warning; set only on the first message under that name
 	// Tag is the first 8 digits of SenderID. It is set only if someone else has a better claim to the same or

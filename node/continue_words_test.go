@@ -102,3 +102,20 @@ func TestComputerThatALaterOfferLeavesBehindIsNotToldThatMembersHaveYetToFollow(
 		}
 	})
 }
+
+func TestRepeatedRemovalIsNotShownAsADecisionOfTheOffersAuthor(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob := all[0], all[1]
+		noError(t, ana.RemoveMember(t.Context(), lobby, "Cid"))
+		time.Sleep(meetingTime)
+		bob.continues()
+		time.Sleep(meetingTime)
+		isRemoval := func(m chat.Message) bool { return m.Kind == chat.KindRemoved }
+		finals := bob.finals()
+		if i := slices.IndexFunc(finals, isRemoval); i < 0 || !finals[i].Implied {
+			t.Errorf("the successor's removal is at %d in %+v", i, finals)
+		}
+	})
+}

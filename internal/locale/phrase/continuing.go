@@ -48,7 +48,7 @@ const (
 	RemovedCreator    = "Careful: a removed computer of {{.Names}} has changed members or settings. The changes stand, because it had created this conversation. If somebody else has that computer, undo them: choose “Continue without a lost computer” under Conversation info → Advanced, and tick “Nobody”."
 	MissedMembers     = "The offer to continue this conversation did not know {{.Names}}, who had joined the earlier one. If they belong here, send them an invite."
 	LostMailbox       = "The lost computer has removed the mailbox {{.Names}} from the earlier conversation, so it may not store this one. Add it again with its link. Members who have yet to follow get the offer only from a member who has."
-	ContinueLeavesOut = "This leaves out more computers than you have ticked: {{.Names}}. Whoever has joined through a lost computer since its loss is left out too. You can invite them afterwards."
+	ContinueLeavesOut = "This leaves out {{.Names}}, which is more than you have ticked. Whoever has joined through a lost computer since its loss is left out too. You can invite them afterwards."
 	LeftOutGuests     = "The offer to continue this conversation also leaves out {{.Names}}, who joined through the lost computer after its loss. If you are sure that a computer belongs to one of you, send its owner an invite."
 	LeaveReturns      = "Nobody else is known to have followed yet. You return to the conversation that you had before, with all of its computers, and an offer of yours is withdrawn. What you have written since is lost, so copy what you need first."
 	LeaveFollowing    = "You stop following, and return to the earlier conversation."

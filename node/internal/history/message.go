@@ -75,7 +75,9 @@ func (h *History) rereadTimer(ctx context.Context, r *replica.Room, v *roomview.
 }
 
 // impliedKinds are the kinds of message for which [chat.Message.Implied] can be set.
-var impliedKinds = []chat.Kind{chat.KindJoined, chat.KindPromoted, chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles}
+var impliedKinds = []chat.Kind{
+	chat.KindJoined, chat.KindPromoted, chat.KindRemoved, chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles,
+}
 
 // storedMessage returns the message as row stores it, with its place in the order but without later changes.
 func storedMessage(r *replica.Room, v *roomview.View, row *storage.Row) chat.Message {
