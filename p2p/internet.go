@@ -52,7 +52,7 @@ const (
 	InternetStarting                         // the public address is not known yet
 	InternetReady                            // peers behind ordinary routers can connect
 	InternetBlocked                          // no DHT node answers: UDP is blocked, or there is no internet
-	InternetRandomPorts                      // the router uses another port for each destination
+	InternetRandomPorts                      // the router uses another port for each destination, and no forwarded port is known
 )
 
 // Sighting describes a device that answers through the public DHT, but to which no connection succeeds.
@@ -184,6 +184,9 @@ func (n *Network) Internet() InternetState {
 	case rendezvous.Blocked:
 		return InternetBlocked
 	case rendezvous.RandomPorts:
+		if n.bypassesRandomPorts(n.internet.dht.Mapping().Public.Addr()) {
+			return InternetReady
+		}
 		return InternetRandomPorts
 	case rendezvous.Starting:
 	}

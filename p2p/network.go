@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"slices"
+	"net/netip"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -15,6 +16,7 @@ import (
 	"github.com/libp2p/go-libp2p"
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/p2p/host/peerstore/pstoremem"
 	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 
 	"tertulia/internal/async/wake"
@@ -86,7 +88,13 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	if err != nil {
 		return nil, err
 	}
+	store, err := pstoremem.NewPeerstore()
+	if err != nil {
+		return nil, fmt.Errorf("p2p: make the peerstore: %w", err)
+	}
+	probers := &outsideProbers{signedPeerstore: store}
 	roaming := []libp2p.Option{
+		libp2p.Peerstore(probers),
 		libp2p.AddrsFactory(b.own.Renew),
 		libp2p.SwarmOpts(swarm.WithDialRanker(b.rank)),
 		resolver,
@@ -100,6 +108,7 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	if err != nil {
 		return nil, err
 	}
+	probers.base.Store(b)
 	b.own.ListensOn(b.host.Network().ListenAddresses())
 	defer func() {
 		if err != nil {
@@ -259,6 +268,8 @@ type base struct {
 	mdns  *discovery.MDNS // inactive if Config.NoMDNS
 	ports *nat.PortMap    // nil if listening only on loopback
 	punch *nat.Puncher
+
+	dialledAt atomic.Pointer[netip.Addr] // see noteIncoming; nil until a peer has dialled the listening port
 
 	bulkAnswers atomic.Int32 // bulk replies in progress, to all peers
 	pushedAt    atomic.Int64 // when a run was last pushed to or by any peer, in nanoseconds since epoch

@@ -56,7 +56,7 @@ func (r *records) Share(with ordering.DeviceKey, rooms []ordering.RoomID) {
 	p.mu.Unlock()
 }
 
-// watchIdentified learns the signed addresses of peers that connect.
+// watchIdentified learns the signed addresses of peers that connect, and the address at which they see this node.
 func (r *records) watchIdentified() {
 	identified := new(event.EvtPeerIdentificationCompleted)
 	sub, err := r.host.EventBus().Subscribe(identified, eventbus.BufSize(eventQueue), eventbus.Name("tertulia"))
@@ -73,6 +73,7 @@ func (r *records) watchIdentified() {
 			case e := <-sub.Out():
 				done := e.(event.EvtPeerIdentificationCompleted)
 				r.punch.AddObserved(done.ObservedAddr)
+				r.noteIncoming(done.Conn, done.ObservedAddr)
 				if d, err := deviceOf(done.Peer); err == nil && done.SignedPeerRecord != nil {
 					if rec, err := discovery.Pack(done.SignedPeerRecord); err == nil {
 						r.learn(d, rec)

@@ -150,7 +150,7 @@ func Consume(h host.Host, s Signed) bool {
 }
 
 func signedBook(h host.Host) peerstore.CertifiedAddrBook {
-	return h.Peerstore().(peerstore.CertifiedAddrBook) // always true for libp2p's default peerstore
+	return h.Peerstore().(peerstore.CertifiedAddrBook) // true for libp2p's default peerstore, and for that of package p2p
 }
 
 // peerRecord returns the address record in an envelope. ok is false if the envelope holds anything else.
