@@ -61,6 +61,7 @@ const (
 	RemedyDetour    = "It also helps if a member whom both can reach chooses “Keep this conversation going from this computer” under Conversation info, or if the conversation has a mailbox."
 	RemedyKeeperOn  = "It also helps if the computer that keeps the conversation going is on and both can reach it, or if the conversation has a mailbox."
 	RemedyNewInvite = "Joining then continues by itself, if the other computer is on. Otherwise, a member at another home can choose “Keep this conversation going from this computer”, or an admin can add a mailbox and send a new invite."
+	RemedyApproval  = "If newcomers need an admin’s approval, joining through another member’s computer takes a new invite, created while that computer is online."
 )
 
 // MailboxAbsentWord is the state of a mailbox that is off or out of reach.

@@ -17,7 +17,9 @@ const (
 	thirdNode      = "connect through a third computer: " + newKeeper + ", a mailbox or a relay (--use-relay)."
 	detourHint     = "Switch to another network, or " + thirdNode
 	hotspotHint    = "Use a home Wi-Fi instead of a mobile hotspot, or " + thirdNode
-	reinviteHint   = " To join through a mailbox or a relay, a new invite is needed."
+	reinviteHint   = " To join through a mailbox or a relay, a new invite is needed. " +
+		"If newcomers need an approval, that is also true of a computer that keeps the group going. " +
+		"Create the invite while the third computer is connected."
 
 	udpBlocked = "This network blocks UDP, or has no internet access."
 	randomHere = "This network's router randomises ports, as mobile hotspots often do."

@@ -40,3 +40,14 @@ func TestNodeThatSearchesIsNotToldToTurnTheSearchOn(t *testing.T) {
 		t.Errorf("a node at a hotspot is told: %s", text)
 	}
 }
+
+func TestGuestAndInviterAreToldThatAKeeperMayNeedANewInvite(t *testing.T) {
+	for _, kind := range []chat.WarningKind{chat.WarnOutOfReach, chat.WarnGuestOutOfReach} {
+		for _, hasKeeper := range []bool{false, true} {
+			_, hint := OutOfReach(chat.Warning{Kind: kind, Barrier: chat.BarrierRandomHere, HasKeeper: hasKeeper})
+			if !strings.Contains(hint, "approval") {
+				t.Errorf("%s: %s", kind, hint)
+			}
+		}
+	}
+}

@@ -77,15 +77,7 @@ func ElsewhereAdvice(lang locale.Language, state chat.InternetState) string {
 
 // outOfReachText says who is out of reach, why, and what helps. isKeeper says that this computer keeps the room going.
 func outOfReachText(lang locale.Language, w chat.Warning, isKeeper bool) string {
-	detour := phrase.RemedyNewInvite
-	switch {
-	case isKeeper:
-		detour = phrase.RemedyAtKeeper
-	case w.HasKeeper:
-		detour = phrase.RemedyKeeperOn
-	case len(w.Members) > 0:
-		detour = phrase.RemedyDetour
-	}
+	detour := " " + detourText(lang, w, isKeeper)
 	who := WhoIsOutOfReach(lang, w) + " "
 	if len(w.Members) > 0 {
 		who += lang.Tr(phrase.ApartMayHaveQuit) + " "
@@ -96,16 +88,32 @@ func outOfReachText(lang locale.Language, w chat.Warning, isKeeper bool) string 
 	case chat.BarrierInviterOff:
 		return who + sentences(lang, phrase.BarrierElsewhere, phrase.BarrierOnlyOff, phrase.RemedyInviter)
 	case chat.BarrierBlocked:
-		return who + sentences(lang, phrase.BarrierBlocked, phrase.RemedyMoveHere, detour)
+		return who + sentences(lang, phrase.BarrierBlocked, phrase.RemedyMoveHere) + detour
 	case chat.BarrierRandomHere:
-		return who + sentences(lang, phrase.BarrierRandomHere, phrase.RemedyWiFiHere, detour)
+		return who + sentences(lang, phrase.BarrierRandomHere, phrase.RemedyWiFiHere) + detour
 	case chat.BarrierRandomThere:
-		return who + sentences(lang, phrase.BarrierRandomThere, phrase.RemedyWiFiThere, detour)
+		return who + sentences(lang, phrase.BarrierRandomThere, phrase.RemedyWiFiThere) + detour
 	case chat.BarrierNotFound:
 		return who + sentences(lang, phrase.BarrierNotFound, phrase.RemedyWait)
 	case chat.BarrierRouters:
 	}
-	return who + sentences(lang, phrase.BarrierRouters, phrase.RemedyMoveHere, detour)
+	return who + sentences(lang, phrase.BarrierRouters, phrase.RemedyMoveHere) + detour
+}
+
+// detourText says how a third computer can connect the people whom w reports as unreachable.
+func detourText(lang locale.Language, w chat.Warning, isKeeper bool) string {
+	areMembers := len(w.Members) > 0
+	switch {
+	case isKeeper:
+		return lang.Tr(phrase.RemedyAtKeeper)
+	case areMembers && w.HasKeeper:
+		return lang.Tr(phrase.RemedyKeeperOn)
+	case areMembers:
+		return lang.Tr(phrase.RemedyDetour)
+	case w.HasKeeper:
+		return sentences(lang, phrase.RemedyKeeperOn, phrase.RemedyApproval)
+	}
+	return sentences(lang, phrase.RemedyNewInvite, phrase.RemedyApproval)
 }
 
 // searchIsOff reports whether w is due to this node not searching other networks.

@@ -85,3 +85,20 @@ func TestBannerAllowsThatTheMemberHasQuitAndAdvisesNoSecondKeeper(t *testing.T) 
 		t.Error(banner)
 	}
 }
+
+func TestGuestAndInviterAreToldThatAKeeperMayNeedANewInvite(t *testing.T) {
+	for _, c := range []struct {
+		warning chat.Warning
+		want    bool
+	}{
+		{chat.Warning{Kind: chat.WarnOutOfReach, RoomID: "a"}, true},
+		{chat.Warning{Kind: chat.WarnGuestOutOfReach}, true},
+		{chat.Warning{Kind: chat.WarnGuestOutOfReach, HasKeeper: true}, true},
+		{chat.Warning{Kind: chat.WarnOutOfReach, Members: []string{"Uli"}, HasKeeper: true}, false},
+	} {
+		c.warning.Barrier = chat.BarrierRandomHere
+		if text := outOfReachText(locale.English, c.warning, false); strings.Contains(text, "approval") != c.want {
+			t.Errorf("%+v: %s", c.warning, text)
+		}
+	}
+}
