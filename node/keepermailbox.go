@@ -100,7 +100,7 @@ func (n *Node) keeperMailboxConfig() Config {
 		NoMDNS:        n.cfg.NoMDNS,
 		NoDHT:         n.cfg.NoDHT,
 		InternetSeeds: n.cfg.InternetSeeds,
-		UseRelay:      n.relays,
+		UseRelay:      n.host.Relays,
 		Version:       n.cfg.Version,
 		Log:           n.cfg.Log.With("node", "mailbox"),
 		lookupIP:      n.cfg.lookupIP,

@@ -140,7 +140,6 @@ type Node struct {
 	keeper     keeper
 	nearby     nearby
 	visibility *roomsettings.Visibility
-	relays     []string // full multiaddrs
 	ready      chan struct{}
 	comparing  chan struct{}      // held while a verification code is computed
 	lobby      string             // written before ready is closed
@@ -361,7 +360,7 @@ func (n *Node) load(ctx context.Context) error {
 	if err := n.mailbox.Load(ctx); err != nil {
 		return err
 	}
-	n.relays, err = n.chooseRelays(ctx)
+	n.host.Relays, err = n.chooseRelays(ctx)
 	if err != nil {
 		return err
 	}
@@ -377,7 +376,7 @@ func (n *Node) load(ctx context.Context) error {
 		Mailbox:        n.host.Mailbox,
 		NoMDNS:         n.cfg.NoMDNS,
 		NoDHT:          n.cfg.NoDHT,
-		BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
+		BootstrapAddrs: append(slices.Clone(n.host.Relays), n.bootstraps()...),
 		Log:            n.cfg.Log.With("pkg", "p2p"),
 		Handler:        handler{n},
 		Mail:           n.serveCall,
@@ -437,7 +436,6 @@ func (n *Node) loadRooms(ctx context.Context, metas []storage.Room) error {
 // once after Open.
 func (n *Node) Run(ctx context.Context) error {
 	n.reporter.Started = n.host.Now()
-	n.reporter.UsesRelay = len(n.relays) > 0
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	netCtx, stopNet := context.WithCancel(context.WithoutCancel(ctx))
@@ -518,7 +516,7 @@ func (n *Node) startUp(ctx context.Context) error {
 	if err := n.startInternet(ctx); err != nil {
 		return err
 	}
-	if len(n.relays) > 0 {
+	if len(n.host.Relays) > 0 {
 		n.awaitRelay(ctx)
 	}
 	for _, link := range n.cfg.Join {

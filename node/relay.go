@@ -29,11 +29,11 @@ func (n *Node) chooseRelays(ctx context.Context) ([]string, error) {
 	return relays, n.host.Store.Put(ctx, host.SettingRelays, []byte(strings.Join(relays, " ")))
 }
 
-// awaitRelay waits up to relayWait for a relay, so that the first invite includes its address.
+// awaitRelay waits up to relayWait for a relay, so that the first invite works through it at once.
 func (n *Node) awaitRelay(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, relayWait)
 	defer cancel()
 	if !n.host.Net.AwaitRelay(ctx) && !errors.Is(ctx.Err(), context.Canceled) {
-		n.host.Log.Warn("no relay answers yet, so invites do not name one", "relays", n.relays)
+		n.host.Log.Warn("no relay answers yet", "relays", n.host.Relays)
 	}
 }

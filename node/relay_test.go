@@ -3,8 +3,10 @@ package node
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"tertulia/chat"
+	"tertulia/node/invite"
 )
 
 func TestRelayNodeCannotCreateOrJoinRooms(t *testing.T) {
@@ -65,5 +67,26 @@ func TestRelayThatDoesNotAnswerIsReported(t *testing.T) {
 			isAboutRelay := func(w chat.Warning) bool { return w.Kind == chat.WarnRelayAway }
 			return slices.ContainsFunc(must(n.Status(t.Context()))(t).Warnings, isAboutRelay)
 		})
+	})
+}
+
+func TestInviteNamesAConfiguredRelayThatIsDown(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		gone := start(t, loopback(t, "relay"))
+		gone.stop()
+		relay := "/ip4/192.0.1.20/tcp/4001/p2p/" + gone.PeerID()
+		cfg := loopback(t, "n1")
+		cfg.UseRelay = []string{relay}
+		n := start(t, cfg)
+		room := must(n.CreateRoom(t.Context(), "lobby", chat.Lamport))(t)
+		text := must(n.Invite(t.Context(), chat.InviteOptions{Room: room.ID}))(t)
+		link := must(invite.Parse(text, time.Now()))(t)
+		if addrs := link.Peers[0].Addrs; !slices.Contains(addrs, relay+"/p2p-circuit") {
+			t.Errorf("the invite has %q", addrs)
+		}
+		if reach := must(n.LinkReach(t.Context(), text))(t); reach.Scope == chat.ScopeAnywhere {
+			t.Error("the invite is said to work from anywhere")
+		}
 	})
 }

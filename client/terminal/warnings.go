@@ -117,8 +117,8 @@ func networkWarning(w chat.Warning) (message, hint string) {
 		return "This node is meant to help other nodes find each other, but cannot be reached from other networks.",
 			"Open the node's port in the firewall and the router, for TCP and UDP."
 	case chat.WarnRelayAway:
-		return "The relay of --use-relay does not answer, so new invites do not name it.",
-			"Check the relay and its address. The node keeps trying. Once the relay is back, make the invites again."
+		return "The relay of --use-relay does not answer, so nobody can reach this node through it.",
+			"Check the relay and its address. The node keeps trying. Invites work through the relay once it is back."
 	case chat.WarnCertificate:
 		return fmt.Sprintf("The node cannot get a certificate for --domain (cause: %s): %s", w.Cause, w.Detail), w.Hint
 	case chat.WarnNoNetwork:

@@ -27,9 +27,10 @@ type Host struct {
 	diskHealth
 	wallclock.Clock
 
-	ChosenPort  int    // the port that the user has configured, or 0
-	Mailbox     bool   // the node is a mailbox, not a member of its rooms
-	Dir         string // data directory
+	ChosenPort  int      // the port that the user has configured, or 0
+	Relays      []string // full addresses of the configured relays; set before Net
+	Mailbox     bool     // the node is a mailbox, not a member of its rooms
+	Dir         string   // data directory
 	Store       *storage.Store
 	Net         *p2p.Network // nil until the rooms are loaded
 	Log         *slog.Logger

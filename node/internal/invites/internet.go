@@ -38,13 +38,27 @@ func (r Manager) addInternet(l *invite.Link) {
 // ownAddrs returns this node's addresses for a link. A user who has chosen the port may have forwarded it by hand, which the node
 // cannot detect. The link then also has that TCP port at the public IP address, for guests whose networks block UDP.
 func (r Manager) ownAddrs() []string {
-	addrs := host.InviteAddrs(r.Host.Net.Addrs())
+	addrs := host.InviteAddrs(append(r.awaitedRelayAddrs(), r.Host.Net.Addrs()...))
 	ip := r.Host.Net.PublicIP()
 	if r.Host.ChosenPort == 0 || !ip.Is4() {
 		return addrs
 	}
 	if forwarded := fmt.Sprintf("/ip4/%s/tcp/%d", ip, r.Host.ChosenPort); !slices.Contains(addrs, forwarded) {
 		addrs = append(addrs, forwarded)
+	}
+	return addrs
+}
+
+// awaitedRelayAddrs returns this node's full addresses at its configured public relays, if strangers cannot dial the node now.
+// A link with these addresses starts to work when a relay answers again.
+func (r Manager) awaitedRelayAddrs() (addrs []string) {
+	if r.Host.Net.OpenToInternet() {
+		return nil
+	}
+	for _, relay := range r.Host.Relays {
+		if p2p.ReachOf(relay) == p2p.ReachWorld {
+			addrs = append(addrs, relay+"/p2p-circuit/p2p/"+r.Host.PeerID())
+		}
 	}
 	return addrs
 }

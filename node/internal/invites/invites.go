@@ -294,19 +294,22 @@ func (r Manager) Inviters() []invite.Peer {
 			members = append(members, invite.Peer{Device: d, Addrs: addrs})
 		}
 	}
-	sortByReach(members)
+	sortByReach(members, v.IsKeeper)
 	self := invite.Peer{Device: r.Host.Device, Addrs: r.ownAddrs()}
 	peers := slices.Concat([]invite.Peer{self}, boxes, members)
 	return peers[:min(len(peers), host.MaxInviters)]
 }
 
-// sortByReach puts the peers first that strangers can dial, and last those with only loopback addresses.
-func sortByReach(peers []invite.Peer) {
+// sortByReach puts the peers first that strangers can dial, and last those with only loopback addresses. Of the others,
+// keepers come first, because a guest may find a keeper only if the invite names it.
+func sortByReach(peers []invite.Peer, isKeeper func(ordering.DeviceKey) bool) {
 	rank := func(p invite.Peer) int {
 		switch {
 		case slices.ContainsFunc(p.Addrs, host.IsDialable):
 			return 0
-		case p2p.ReachOf(p.Addrs[0]) != p2p.ReachMachine:
+		case p2p.ReachOf(p.Addrs[0]) == p2p.ReachMachine:
+			return 3
+		case isKeeper(p.Device):
 			return 1
 		}
 		return 2

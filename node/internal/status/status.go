@@ -33,7 +33,6 @@ type Reporter struct {
 	version   string // of the program
 	bootstrap bool   // others rely on reaching this node
 	Started   time.Time
-	UsesRelay bool // relays are configured
 
 	Stalls    Stalls
 	Outages   Outages

@@ -49,7 +49,7 @@ func (rp *Reporter) warnings(s *chat.Status) (all []chat.Warning) {
 
 // lacksRelay reports whether the node needs a configured relay, and has had the time to reach one in vain.
 func (rp *Reporter) lacksRelay() bool {
-	if !rp.UsesRelay {
+	if len(rp.host.Relays) == 0 {
 		return false
 	}
 	hasTried := rp.host.Since(rp.Started) >= relayPatience && !rp.host.Net.Offline()
