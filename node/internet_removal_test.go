@@ -71,8 +71,17 @@ func (h homes) join(name, link string) *rig {
 	return r
 }
 
-// unlinkLaptop returns a group with the keeper Marta, and Rosa, who has joined by link. Rosa has unlinked her laptop, which is off.
-func (h homes) unlinkLaptop() (marta, rosa, laptop *rig, link string) {
+// link starts another device of the person, at a home of its own.
+func (h homes) link(owner *rig, name string) *rig {
+	r := h.start(name)
+	r.succeeds(r.LinkDevice(h.t.Context(), must(owner.LinkCode(h.t.Context(), ""))(h.t)))
+	time.Sleep(searchTime)
+	r.untilInside(lobby)
+	return r
+}
+
+// family returns a group with the keeper Marta, and Rosa, who has joined by link.
+func (h homes) family() (marta, rosa *rig, link string) {
 	t := h.t
 	marta = h.start("Marta")
 	marta.succeeds(marta.SetUsername(t.Context(), "Marta"))
@@ -80,13 +89,15 @@ func (h homes) unlinkLaptop() (marta, rosa, laptop *rig, link string) {
 	marta.keepsGoing(chat.KeepOptions{On: true, Settle: true})
 	time.Sleep(time.Minute)
 	link = marta.invite(chat.InviteOptions{})
-	rosa = h.join("Rosa", link)
-	laptop = h.start("laptop")
-	laptop.succeeds(laptop.LinkDevice(t.Context(), must(rosa.LinkCode(t.Context(), ""))(t)))
-	time.Sleep(searchTime)
-	laptop.untilInside(lobby)
+	return marta, h.join("Rosa", link), link
+}
+
+// unlinkLaptop returns the family after Rosa has unlinked her laptop, which is off.
+func (h homes) unlinkLaptop() (marta, rosa, laptop *rig, link string) {
+	marta, rosa, link = h.family()
+	laptop = h.link(rosa, "laptop")
 	switchOff(laptop)
-	rosa.succeeds(rosa.RemoveDevice(t.Context(), "laptop"))
+	rosa.succeeds(rosa.RemoveDevice(h.t.Context(), "laptop"))
 	time.Sleep(time.Second)
 	return marta, rosa, laptop, link
 }
@@ -109,6 +120,45 @@ func TestUnlinkedDeviceAtAnotherHomeLearnsOfItsRemoval(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestDeviceThatIsUnlinkedJustAfterLosingItsNetworkLearnsOfItsRemoval(t *testing.T) {
+	t.Parallel()
+	inHomes(t, func(t *testing.T, h homes) {
+		_, rosa, _ := h.family()
+		laptop := h.link(rosa, "laptop")
+		h.network.Partition(laptop.cfg.sockets.(*sharedHome).Host) // the others still count it as connected
+		rosa.succeeds(rosa.RemoveDevice(t.Context(), "laptop"))
+		time.Sleep(time.Second)
+		switchOff(rosa, laptop)
+		time.Sleep(searchTime)
+
+		h.switchOn(laptop)
+		time.Sleep(searchTime)
+		laptop.wantState(chat.Joined, chat.WaitRemoved)
+	})
+}
+
+func TestEachUnlinkedDeviceOfOnePersonLearnsOfItsRemoval(t *testing.T) {
+	t.Parallel()
+	inHomes(t, func(t *testing.T, h homes) {
+		_, rosa, _ := h.family()
+		devices := []*rig{h.link(rosa, "laptop"), h.link(rosa, "desk"), h.link(rosa, "tablet")}
+		switchOff(devices...)
+		for _, d := range devices {
+			rosa.succeeds(rosa.RemoveDevice(t.Context(), d.NodeID()))
+			time.Sleep(time.Second)
+		}
+		switchOff(rosa)
+		time.Sleep(searchTime)
+
+		for _, d := range devices {
+			h.switchOn(d)
+			time.Sleep(searchTime)
+			d.wantState(chat.Joined, chat.WaitRemoved)
+			switchOff(d)
+		}
+	})
 }
 
 func TestGuestOfAnUnlinkedDeviceAtAnotherHomeIsToldToAskForANewInvite(t *testing.T) {

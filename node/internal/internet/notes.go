@@ -47,13 +47,16 @@ func decodeNote(note []byte) (runs []ordering.Run) {
 
 // noteChannels returns the channels in which this device introduces itself to absent members that may not know it, and the
 // channel in which it reads the introductions of devices that cannot find it in group, the room's channel. In a group,
-// it also reads that channel for the proof of its own removal.
+// it also reads the notes under its device key, for the proof of its own removal.
 func noteChannels(r *replica.Room, state roomState, group p2p.Channel) (channels []p2p.Channel) {
 	own := r.AddresseeKey()
 	mayBeMissed := group.Role == p2p.AsSeeker || len(r.Addressees(state.past.Unaware)) > 0
-	mayBeRemoved := !r.View().Private() // the connected members may not know of the removal either
-	if own != nil && (mayBeMissed || mayBeRemoved) {
+	if own != nil && mayBeMissed {
 		channels = append(channels, p2p.Channel{Role: p2p.AsAddressee, Secret: [32]byte(own.Seed())})
+	}
+	mayBeRemoved := !r.View().Private() // the connected members may not know of the removal either
+	if mayBeRemoved {
+		channels = append(channels, p2p.Channel{Role: p2p.AsAddressee, Secret: [32]byte(r.Host.Key.Seed())})
 	}
 	if state.note == "" {
 		return channels
@@ -64,29 +67,24 @@ func noteChannels(r *replica.Room, state roomState, group p2p.Channel) (channels
 	return channels
 }
 
-// removalNote is the channel in which the proof of a device's removal is left.
-type removalNote struct {
-	device  ordering.DeviceKey
-	channel p2p.Channel
-}
-
-func removalNotes(ctx context.Context, r *replica.Room) (notes []removalNote) {
+// removalNotes returns the channels in which to leave the proofs of removals. Each is under the key of the removed device, because
+// the item of a person has no space for the proofs of several devices.
+func removalNotes(ctx context.Context, r *replica.Room) (channels []p2p.Channel) {
 	notices, _ := r.RemovalNotices(ctx) // fails only if the room has stopped
 	for _, n := range notices {
 		if note := encodeNote(n.Runs); note != "" {
-			channel := p2p.Channel{Role: p2p.AsWriter, Device: n.Addressee, Note: note, ExpiresMS: n.Expires.UnixMilli()}
-			notes = append(notes, removalNote{n.Device, channel})
+			channels = append(channels, p2p.Channel{Role: p2p.AsWriter, Device: n.Device, Note: note, ExpiresMS: n.Expires.UnixMilli()})
 		}
 	}
-	return notes
+	return channels
 }
 
-// removalChannels returns the channels in which to leave the given notes. It omits a removed device that is connected, because
-// that device gets the proof of its removal over the connection.
-func removalChannels(r *replica.Room, notes []removalNote) (channels []p2p.Channel) {
-	for _, n := range notes {
-		if r.Host.Connections.Silent(n.device) {
-			channels = append(channels, n.channel)
+// removalChannels returns those of the removal notes whose device is not connected. A connected device gets the proof of its
+// removal over the connection.
+func removalChannels(r *replica.Room, notes []p2p.Channel) (channels []p2p.Channel) {
+	for _, note := range notes {
+		if r.Host.Connections.Silent(note.Device) {
+			channels = append(channels, note)
 		}
 	}
 	return channels

@@ -57,7 +57,7 @@ type roomState struct {
 	secret   replica.GroupSecret
 	past     replica.PastSecrets
 	note     string // this device's introduction; "" if all members know the device
-	removals []removalNote
+	removals []p2p.Channel
 	shared   replica.GroupSecret // the result of Planner.Shared when the facts were read
 }
 

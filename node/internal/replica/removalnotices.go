@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -18,19 +19,18 @@ const (
 	// RemovalNoticePeriod is how long after a removal its proof is left as a note, and the removed device waits for an offer.
 	RemovalNoticePeriod = 30 * host.Day
 
-	maxRemovalNotices = 2 // per room, the newest removals first
+	maxRemovalNotices = 8 // per room, the newest removals first
 )
 
 // RemovalNotice is the proof of a removal, for the removed device.
 type RemovalNotice struct {
-	Device    ordering.DeviceKey
-	Addressee [32]byte       // see [Room.Addressees]
-	Runs      []ordering.Run // the appointments that gave the author its right, and then the removal
-	Expires   time.Time
+	Device  ordering.DeviceKey
+	Runs    []ordering.Run // the appointments that gave the author its right, and then the removal
+	Expires time.Time
 }
 
 // RemovalNotices returns the proofs of the recent removals and unlinkings that this device has written, or of all if it keeps
-// the group going. It omits those that this device has shown to the removed device since it started.
+// the group going. It includes those that were pushed to the removed device, because nothing confirms that a push has arrived.
 func (r *Room) RemovalNotices(ctx context.Context) ([]RemovalNotice, error) {
 	v := r.View()
 	if len(v.RemovedAtMS)+len(v.UnlinkedAtMS) == 0 || !v.Inside() {
@@ -43,14 +43,14 @@ func (r *Room) RemovalNotices(ctx context.Context) ([]RemovalNotice, error) {
 		g := r.core.Graph()
 		for d, atMS := range dates {
 			removal, isRemoved := g.Removal(d)
-			owner, hasOwner := v.Authors.Owner(d)
+			_, hasJoined := v.Authors.Owner(d)
 			expires := time.UnixMilli(atMS).Add(RemovalNoticePeriod)
 			isResponsible := removal.Origin.Device == r.device || v.IsKeptHere()
-			isDue := r.strangers.expelled[d] == 0 && r.Host.Now().Before(expires)
-			if !isRemoved || !hasOwner || !isResponsible || !isDue {
+			isDue := r.Host.Now().Before(expires)
+			if !isRemoved || !hasJoined || !isResponsible || !isDue {
 				continue
 			}
-			notice := RemovalNotice{Device: d, Addressee: owner.Person, Expires: expires}
+			notice := RemovalNotice{Device: d, Expires: expires}
 			for _, at := range append(g.Appointments(removal, maxIntroduction), removal) {
 				if run, isStored := r.strangers.readEntry(at); isStored {
 					notice.Runs = append(notice.Runs, run)
@@ -58,7 +58,7 @@ func (r *Room) RemovalNotices(ctx context.Context) ([]RemovalNotice, error) {
 			}
 			notices = append(notices, notice)
 		}
-		slices.SortFunc(notices, func(a, b RemovalNotice) int { return b.Expires.Compare(a.Expires) })
+		slices.SortFunc(notices, func(a, b RemovalNotice) int { return cmp.Or(b.Expires.Compare(a.Expires), a.Device.Compare(b.Device)) })
 		return notices[:min(len(notices), maxRemovalNotices)]
 	})
 }
