@@ -300,6 +300,9 @@ type DirectRequest struct {
 	Accepted    bool // the person who was asked has accepted the request on some device
 
 	Acceptance ordering.Run // has that person's "joined" line, or no entries
+	// Backing has the requester's "joined" line from a device that did not create the room, or no entries. A mailbox sends it,
+	// because the creating device may have been unlinked since.
+	Backing ordering.Run
 }
 
 func (f *DirectRequest) fields(c *coder) {
@@ -310,12 +313,18 @@ func (f *DirectRequest) fields(c *coder) {
 	if c.out != nil || len(c.in.B) > 0 {
 		c.flag(&f.Accepted)
 	}
-	hasAcceptance := len(f.Acceptance.Entries) > 0
+	c.optionalRun(&f.Acceptance)
+	c.optionalRun(&f.Backing)
+}
+
+// optionalRun codes a flag, and then the run if it has entries. Older versions omit both.
+func (c *coder) optionalRun(run *ordering.Run) {
+	isPresent := len(run.Entries) > 0
 	if c.out != nil || len(c.in.B) > 0 {
-		c.flag(&hasAcceptance)
+		c.flag(&isPresent)
 	}
-	if hasAcceptance {
-		c.run(&f.Acceptance)
+	if isPresent {
+		c.run(run)
 	}
 }
 

@@ -61,6 +61,7 @@ func everyFrame(t testing.TB) []Frame {
 		&FetchRun{Run: run},
 		&DirectRequest{Genesis: run},
 		&DirectRequest{Genesis: run, Accepted: true, Acceptance: run},
+		&DirectRequest{Genesis: run, Backing: run},
 		&DirectReply{Taken: true},
 		&FetchEnd{More: true},
 		&DevicesRequest{Secret: "s", Facts: []Fact{{"name", "Ana", 7}}, Wanted: []ordering.RoomID{{1}}},

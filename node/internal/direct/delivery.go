@@ -212,7 +212,7 @@ func (ds *Conversations) consider(
 	l := invite.Link{Room: entrytext.RoomOf(first), Name: g.Name, Peers: []invite.Peer{{Device: d}}}
 	rand.Read(l.Secret[:])
 	viaMailbox := ds.UsesMailbox(d)
-	if viaMailbox { // the mailbox acts on behalf of the room's creator
+	if viaMailbox { // the mailbox acts on behalf of the room's creator, or of the device that backs the request
 		if _, own := ds.people.KeyOf(g.Pair.From); own && ds.people.Linked.Has(maker) {
 			return ds.takeOwn(ctx, run, g, l)
 		}
@@ -222,6 +222,9 @@ func (ds *Conversations) consider(
 			return false // the mailbox may still offer an abandoned room
 		}
 		d = maker
+		if replica.ProvesJoining(req.Backing, l.Room, g.Pair.From) {
+			d = req.Backing.Origin().Device
+		}
 	}
 	// The creating device may have been removed since.
 	wasHome := slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
@@ -233,7 +236,7 @@ func (ds *Conversations) consider(
 	if _, own := ds.people.KeyOf(g.Pair.From); own && isKnown {
 		return ds.takeBack(ctx, d, run, g, l)
 	}
-	if homes[d] == "" && provesAcceptance(req.Acceptance, l.Room, g.Pair.To) {
+	if homes[d] == "" && replica.ProvesJoining(req.Acceptance, l.Room, g.Pair.To) {
 		homes[d] = ds.rooms.NameOnDevice(d, g.Pair.From)
 	}
 	fromRequester := homes[d] != "" && wasHome

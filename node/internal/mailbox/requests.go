@@ -2,6 +2,7 @@ package mailbox
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"tertulia/internal/async/backoff"
@@ -9,6 +10,7 @@ import (
 	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
 )
@@ -106,14 +108,33 @@ func (k *RequestQueue) planDirectRequests(due deliveries) {
 		for d, p := range k.host.Connections.Unaware(r.ID) {
 			if v.Member[d] {
 				due[delivery{room: r.ID, to: d, session: p.Session}] = func(ctx context.Context) bool {
-					genesis, err := r.GenesisRun(ctx)
-					if err != nil || len(genesis.Entries) == 0 {
-						return false
-					}
-					reply, err := k.host.Net.Direct(ctx, d, wire.DirectRequest{Genesis: genesis})
-					return err == nil && reply.Taken
+					return k.offerDirect(ctx, r, d)
 				}
 			}
 		}
 	}
+}
+
+// offerDirect shows a device the genesis entry of r, and reports whether the device has taken the conversation. The device
+// refuses a request from an unlinked device, so the offer is repeated with the backing of each other device of the requester.
+func (k *RequestQueue) offerDirect(ctx context.Context, r *replica.Room, to ordering.DeviceKey) bool {
+	genesis, err := r.GenesisRun(ctx)
+	if err != nil || len(genesis.Entries) == 0 {
+		return false
+	}
+	isTakenWith := func(backing ordering.Run) bool {
+		reply, err := k.host.Net.Direct(ctx, to, wire.DirectRequest{Genesis: genesis, Backing: backing})
+		return err == nil && reply.Taken
+	}
+	if isTakenWith(ordering.Run{}) {
+		return true
+	}
+	g, err := ordering.DecodeGenesis(genesis.First().Body)
+	if err != nil {
+		return false
+	}
+	v, creator := r.View(), genesis.Origin().Device
+	mayBack := func(d ordering.DeviceKey) bool { return v.Member[d] && d != creator }
+	backings, _ := r.JoinedRuns(ctx, g.Pair.From, mayBack) // after an error, the caller retries
+	return slices.ContainsFunc(backings, isTakenWith)
 }

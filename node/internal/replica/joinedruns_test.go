@@ -1,4 +1,4 @@
-package direct
+package replica
 
 import (
 	"crypto/ed25519"
@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestOnlyASignedJoinedLineOfTheRoomProvesAnAcceptance(t *testing.T) {
+func TestOnlyASignedJoinedLineOfTheRoomProvesJoining(t *testing.T) {
 	devicePublic, deviceKey, _ := ed25519.GenerateKey(nil)
 	personPublic, personKey, _ := ed25519.GenerateKey(nil)
 	device, person, room := ordering.DeviceKey(devicePublic), ordering.PersonKey(personPublic), ordering.RoomID{1}
@@ -17,20 +17,20 @@ func TestOnlyASignedJoinedLineOfTheRoomProvesAnAcceptance(t *testing.T) {
 		return ordering.SignRun(deviceKey, ordering.Seal(entry)).Run()
 	}
 	joined := line(ordering.LineJoined)
-	if !provesAcceptance(joined, room, person) {
-		t.Error("the acceptance is not recognized")
+	if !ProvesJoining(joined, room, person) {
+		t.Error("the line is not recognized")
 	}
 	forged := joined
 	forged.Sig[0]++
 	for name, proves := range map[string]bool{
-		"no run":          provesAcceptance(ordering.Run{}, room, person),
-		"a bad signature": provesAcceptance(forged, room, person),
-		"another room":    provesAcceptance(joined, ordering.RoomID{2}, person),
-		"another person":  provesAcceptance(joined, room, ordering.PersonKey(devicePublic)),
-		"another line":    provesAcceptance(line(ordering.LineLeft), room, person),
+		"no run":          ProvesJoining(ordering.Run{}, room, person),
+		"a bad signature": ProvesJoining(forged, room, person),
+		"another room":    ProvesJoining(joined, ordering.RoomID{2}, person),
+		"another person":  ProvesJoining(joined, room, ordering.PersonKey(devicePublic)),
+		"another line":    ProvesJoining(line(ordering.LineLeft), room, person),
 	} {
 		if proves {
-			t.Errorf("%s counts as an acceptance", name)
+			t.Errorf("%s counts as a proof", name)
 		}
 	}
 }
