@@ -92,6 +92,17 @@ func TestKeeperSaysThatItSettlesOnlyOnceItHasTheSeat(t *testing.T) {
 	})
 }
 
+func TestKeeperThatIsNoAdministratorIsToldWhoChoosesWhoSettles(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		bob := acquainted(t, "Ana", "Bob")[1]
+		_, err := bob.KeepGoing(t.Context(), chat.KeepOptions{Room: lobby, On: true, Settle: true})
+		if err == nil || !strings.Contains(err.Error(), "choose who settles its message order") {
+			t.Errorf("the error is %v", err)
+		}
+	})
+}
+
 func TestTurningTheKeeperOffDeletesItsMailboxAndTakesItOutOfTheConversations(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

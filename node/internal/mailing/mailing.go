@@ -39,11 +39,18 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry) *Client {
 }
 
 // mayDecide returns an error unless this device may decide about the mailboxes of a room (M1).
-func mayDecide(r *replica.Room) error {
+func mayDecide(r *replica.Room) error { return requireAdminInGroup(r, "change its mailboxes") }
+
+// mayChooseSettlers returns an error unless this device may decide about the designated voters of a room (M3).
+func mayChooseSettlers(r *replica.Room) error {
+	return requireAdminInGroup(r, "choose who settles its message order")
+}
+
+func requireAdminInGroup(r *replica.Room, act string) error {
 	if r.View().Private() {
 		return nil
 	}
-	return r.View().RequireAdmin("change its mailboxes")
+	return r.View().RequireAdmin(act)
 }
 
 // Add asks a mailbox to store a room, and writes the decision that adds the mailbox.
@@ -162,7 +169,7 @@ func (c *Client) Remove(ctx context.Context, r *replica.Room, d ordering.DeviceK
 
 // Settle writes a decision that adds a mailbox or member to the room's designated voters, or removes it (M3).
 func (c *Client) Settle(ctx context.Context, r *replica.Room, d ordering.DeviceKey, on bool) error {
-	v, err := r.View(), mayDecide(r)
+	v, err := r.View(), mayChooseSettlers(r)
 	if on {
 		err = c.MaySettle(r, d, true)
 	}

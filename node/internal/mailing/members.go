@@ -76,7 +76,7 @@ func (c *Client) Use(ctx context.Context, r *replica.Room, l invite.Mailbox, set
 // check of the members' versions.
 func (c *Client) MaySettle(r *replica.Room, d ordering.DeviceKey, force bool) error {
 	v := r.View()
-	switch err := mayDecide(r); {
+	switch err := mayChooseSettlers(r); {
 	case err != nil || slices.Contains(v.Settlers, d):
 		return err
 	case len(v.Settlers) >= chat.MaxSettlers:
