@@ -27,9 +27,9 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 so export it first if you need it. Its data stays on the disk unless you add --delete.
 
 In a terminal, the command asks first if you are the only administrator, if phones are
-connected through this node, if the room is a request for a direct conversation that has not
-arrived, if a block holds back something that you sent, or if leaving withdraws your offer to
-continue a room. In a script, it never asks.`,
+connected through this node, if this node holds the members' direct messages, if the room is a
+request for a direct conversation that has not arrived, if a block holds back something that you
+sent, or if leaving withdraws your offer to continue a room. In a script, it never asks.`,
 	}
 	cmd.Flags().BoolVar(&erase, "delete", false, "also delete the room's messages and files from this node")
 	cmd.Flags().BoolVar(&sure, "yes", false, "do not ask for confirmation in a terminal")
@@ -55,6 +55,7 @@ continue a room. In a script, it never asks.`,
 				"People on phones may depend on your computer. "+
 					"When you leave, they need a code from another member, unless their pages can switch to another computer.", "")
 		}
+		holdsDirect := was.KeptHere && warnKeeper(ctx, env, c, &was)
 		if lastAdmin {
 			warnLastAdmin(env, &was, asks)
 		}
@@ -66,7 +67,7 @@ continue a room. In a script, it never asks.`,
 		} else {
 			warnUndelivered(env, &view, room)
 		}
-		hasConsequences := lastAdmin || servesPhones || isHeld || roomtext.IsUndeliveredRequest(&was)
+		hasConsequences := lastAdmin || servesPhones || holdsDirect || isHeld || roomtext.IsUndeliveredRequest(&was)
 		if asks && hasConsequences {
 			if err := confirmLeaving(ctx, env); err != nil {
 				return err
@@ -145,6 +146,16 @@ func warnUndelivered(env command.Env, view *chat.View, id string) {
 		env.Tell(fmt.Sprintf("Nobody has received your last message in %s yet.", room.Name),
 			"This node passes the message on the next time that it is online together with a member.")
 	}
+}
+
+// warnKeeper warns if this node holds the direct messages between the members of a group, and reports whether it does.
+func warnKeeper(ctx context.Context, env command.Env, c *client.Client, group *chat.Room) bool {
+	keeping, _ := c.Keeping(ctx, group.ID) // a missing warning must not prevent leaving
+	if keeping.HoldsDirect {
+		env.Tell(fmt.Sprintf("This computer keeps %s going, and holds the direct messages between its members.", group.Name),
+			"After you leave, a message that has not been delivered yet may wait until its sender and recipient are online together.")
+	}
+	return keeping.HoldsDirect
 }
 
 // warnLastAdmin explains the consequences of the only administrator leaving. If asks is set, a confirmation

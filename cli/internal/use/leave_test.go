@@ -8,6 +8,7 @@ import (
 	"tertulia/api/apitest"
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
+	"tertulia/internal/capability"
 )
 
 // administered is a node that administers its lobby, as does its linked laptop.
@@ -117,6 +118,29 @@ func TestLeavingDoesNotCallAnUndeliveredPromotionAMessage(t *testing.T) {
 	}
 }
 
+// directKeeper is a node that keeps its groups going, and holds their direct messages.
+type directKeeper struct {
+	*apitest.Node
+	capability.Extended
+}
+
+func (n directKeeper) Room(ctx context.Context, ref string) (chat.Room, error) {
+	room, err := n.Node.Room(ctx, ref)
+	room.KeptHere = true
+	return room, err
+}
+
+func (directKeeper) Keeping(context.Context, string) (chat.Keeping, error) {
+	return chat.Keeping{On: true, HoldsDirect: true}, nil
+}
+
+func TestLeavingWarnsAKeeperThatHoldsDirectMessages(t *testing.T) {
+	code, _, told := commands.Ask(t, directKeeper{Node: apitest.New()}, "rooms", "leave", "lobby")
+	if code != command.ExitDone || !strings.Contains(told, "holds the direct messages") {
+		t.Errorf("the command exits with %d, and tells %q", code, told)
+	}
+}
+
 // ofThree is a node in a room of three members, of which the given number is online.
 type ofThree struct {
 	*apitest.Node
@@ -135,5 +159,17 @@ func TestLeavingAloneSaysWhenTheMembersLearnOfIt(t *testing.T) {
 		if code != command.ExitDone || strings.Contains(told, "No other member is online") != says {
 			t.Errorf("with %d online it exits %d, tells %q", online, code, told)
 		}
+	}
+}
+
+// unlinking is a node that removes any linked device.
+type unlinking struct{ *apitest.Node }
+
+func (unlinking) RemoveDevice(context.Context, string) error { return nil }
+
+func TestRemovingADeviceSaysToStayOnline(t *testing.T) {
+	_, _, told := commands.Ask(t, unlinking{apitest.New()}, "devices", "remove", "laptop")
+	if !strings.Contains(told, "Keep this node running") {
+		t.Errorf("the command tells %q", told)
 	}
 }

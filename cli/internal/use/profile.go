@@ -107,7 +107,9 @@ func deviceRemoveCommand(env command.Env) *cobra.Command {
 		err := c.RemoveDevice(ctx, args[0])
 		if err == nil {
 			env.Tell(terminal.Escape(args[0])+" has been removed from your rooms. "+
-				"The device keeps the data that it already has. Invites that it may have seen have been revoked.", "")
+				"The device keeps the data that it already has. Invites that it may have seen have been revoked.",
+				"Keep this node running until it has been online together with a member or a mailbox of each room. "+
+					"Members who have not received the removal still accept the device.")
 		}
 		return err
 	})
