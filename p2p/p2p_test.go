@@ -729,6 +729,22 @@ func TestJoinTriesOtherPeersAfterRefusal(t *testing.T) {
 	}
 }
 
+// untilAnnounced waits until h tells its peers of a protocol. libp2p updates that list in the background.
+func untilAnnounced(t *testing.T, h host.Host, id protocol.ID) {
+	t.Helper()
+	witness, err := newHost(Config{Key: testKey(4), Listen: onTCP, Log: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer witness.Close()
+	eventually(t, "the protocol is announced", func() bool {
+		_ = witness.Connect(t.Context(), peer.AddrInfo{ID: h.ID(), Addrs: h.Addrs()})
+		known, _ := witness.Peerstore().GetProtocols(h.ID())
+		_ = witness.Network().ClosePeer(h.ID())
+		return slices.Contains(known, id)
+	})
+}
+
 func TestJoinReportsOlderOrNewerProtocolVersion(t *testing.T) {
 	b := start(t, 2)
 	for protocol, want := range map[protocol.ID]error{"/tertulia/peer/1": ErrOlder, "/tertulia/peer/3": ErrNewer} {
@@ -737,6 +753,7 @@ func TestJoinReportsOlderOrNewerProtocolVersion(t *testing.T) {
 			t.Fatal(err)
 		}
 		other.SetStreamHandler(protocol, func(s network.Stream) { _ = s.Reset() })
+		untilAnnounced(t, other, protocol)
 		ctx, cancel := context.WithTimeout(context.Background(), patience)
 		addr := fmt.Sprintf("%s/p2p/%s", other.Addrs()[0], other.ID())
 		if _, _, err := b.Join(ctx, []string{addr}, nil, func(ordering.DeviceKey) wire.JoinRequest { return wire.JoinRequest{Name: "n2"} }); !errors.Is(err, want) {
