@@ -133,3 +133,31 @@ func TestLinkedDeviceKeepsItsDownloadSettingWhenTheUserFollowsOnAnother(t *testi
 		}
 	})
 }
+
+func TestDeviceThatWasAwayWhileTheUserFollowedStaysMutedAndHidesTheEarlierRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, desk := all[0], all[1]
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		old := laptop.state(lobby).ID
+		switchOff(ana, desk, laptop)
+		laptop.workAlone(func() {
+			noError(t, laptop.SetRoomSettings(t.Context(), lobby, chat.RoomSettings{Notify: chat.NotifyNone, Nearby: true}))
+		})
+		switchOn(ana, desk)
+		successor := ana.continues()
+		desk.follows()
+		switchOn(laptop)
+		time.Sleep(2 * meetingTime)
+		for _, r := range []*rig{desk, laptop} {
+			if s := r.state(successor.ID).Settings; s.Notify != chat.NotifyNone {
+				t.Errorf("the settings on %s are %+v", r.NodeID(), s)
+			}
+		}
+		if laptop.replicaOf(old).View().Room.Settings.Nearby {
+			t.Error("the earlier room is still visible")
+		}
+	})
+}

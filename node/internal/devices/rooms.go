@@ -204,11 +204,24 @@ func (ds *Devices) recoverStranded() {
 }
 
 // followToSuccessor makes successor stand for old, because the user has followed on a linked device. The successor takes over the
-// settings that each device has for itself; the book has the others.
+// settings for which the book has no choice there: those that each device has for itself, and those that the linked device had missed.
 func (ds *Devices) followToSuccessor(ctx context.Context, old, successor *replica.Room) error {
 	if !slices.Contains(old.View().Followed, successor.ID) {
 		earlier, s := old.View().Room.Settings, successor.View().Room.Settings
 		s.KeepDays, s.FetchBelow = earlier.KeepDays, earlier.FetchBelow
+		isUnchosen := func(kind string) bool { return ds.Book()[people.ChoiceOf(kind, successor.ID)].At == 0 }
+		if isUnchosen(people.ChoiceNotify) {
+			s.Notify, s.MutedUntil = earlier.Notify, earlier.MutedUntil
+		}
+		if isUnchosen(people.ChoiceHideRead) {
+			s.HideRead = earlier.HideRead
+		}
+		if isUnchosen(people.ChoicePinned) {
+			s.Pinned = earlier.Pinned
+		}
+		if isUnchosen(people.ChoiceArchived) {
+			s.Archived = earlier.Archived
+		}
 		if err := ds.node.SetRoomSettings(ctx, successor.ID.String(), s); err != nil {
 			return err
 		}

@@ -55,7 +55,7 @@ func (vs *Visibility) bind(ctx context.Context, room ordering.RoomID, networks [
 // Allows reports whether the room of v may be offered now. The computer must be on no network besides those of the
 // binding. After an error the result is false.
 func (vs *Visibility) Allows(ctx context.Context, v *roomview.View) bool {
-	if s := v.Room.Settings; !s.Nearby || vs.hasExpired(s) {
+	if !v.Room.Settings.Nearby || vs.mustEnd(v) {
 		return false
 	}
 	current := vs.Host.Net.LocalNetworks()
@@ -135,9 +135,10 @@ func (vs *Visibility) check(ctx context.Context) <-chan time.Time {
 
 func isFormerMember(v *roomview.View) bool { return v.Removed || v.IsLeft() }
 
-// mustEnd reports whether the setting has expired, or this device's membership has ended. A return must not offer the room unasked.
+// mustEnd reports whether the setting has expired, the room was continued, or this device's membership has ended. A return must not
+// offer the room unasked.
 func (vs *Visibility) mustEnd(v *roomview.View) bool {
-	return vs.hasExpired(v.Room.Settings) || isFormerMember(v)
+	return vs.hasExpired(v.Room.Settings) || v.IsContinued() || isFormerMember(v)
 }
 
 // end turns off the setting of r, if it must end.
