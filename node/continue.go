@@ -146,7 +146,8 @@ func (n *Node) roomToContinue(ctx context.Context, ref string) (*replica.Room, e
 			WithHint("To return to the earlier conversation and make your own offer, leave this one first.")
 	case v.Removed:
 		return nil, chat.Errorf(chat.CodeForbidden, "This computer was removed from %s, so it cannot make an offer.", v.Meta.Name).
-			WithHint("If a lost computer has removed it, ask a remaining member to continue the room with the time of the loss.")
+			WithHint("If a lost computer has removed it, ask a remaining member to continue the room with the time of the loss. " +
+				"If nobody remains, create a new group.")
 	case !v.Inside():
 		return nil, r.WhyClosed(ctx)
 	}

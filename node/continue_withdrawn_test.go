@@ -141,3 +141,20 @@ func TestFollowingARivalOfferEndsTheOwnOneAndALeftSuccessorIsNotOffered(t *testi
 		}
 	})
 }
+
+func TestOfferStillIncludesAMemberWhoHasGivenUpWaitingToJoin(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob")
+		ana, bob := all[0], all[1]
+		successor := ana.continues()
+		bob.untilOffers(1)
+		switchOff(ana)
+		must(bob.FollowRoom(t.Context(), lobby, successor.ID))(t)
+		noError(t, bob.LeaveRoom(t.Context(), successor.ID))
+		time.Sleep(meetingTime)
+		if offer := bob.untilOffers(1)[0]; !offer.Included {
+			t.Errorf("the offer is %+v", offer)
+		}
+	})
+}

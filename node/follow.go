@@ -275,7 +275,7 @@ func (n *Node) withJoinedIncluded(old *roomview.View, offers []chat.Offer) []cha
 		o := &offers[i]
 		id, _ := devicebook.ID(o.Successor)
 		successor := n.rooms.Room(id)
-		if successor != nil && successor.View().Room.Waiting.Reason == chat.WaitRemoved {
+		if successor != nil && hasRemovedThisDevice(successor.View()) {
 			o.Included = false
 		}
 		if !isInside(successor) {
@@ -289,6 +289,11 @@ func (n *Node) withJoinedIncluded(old *roomview.View, offers []chat.Offer) []cha
 		}
 	}
 	return offers
+}
+
+// hasRemovedThisDevice reports whether a successor has removed this device. The user's own leaving gives the same reason for waiting.
+func hasRemovedThisDevice(successor *roomview.View) bool {
+	return successor.Removed || successor.Room.Waiting.Reason == chat.WaitRemoved && !successor.IsLeft()
 }
 
 // withoutFirst deletes the first occurrence of a name. Two computers may have the same name.

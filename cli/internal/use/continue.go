@@ -145,8 +145,11 @@ joins the new room as soon as it meets somebody who has followed, or the room's 
 		if err != nil {
 			return err
 		}
-		if !sure && offer.Included {
+		switch {
+		case !sure && offer.Included:
 			return chat.Errorf(chat.CodeInvalid, "%s", words.Offer(offer)).WithHint("To follow, add --yes.")
+		case !sure:
+			return chat.Errorf(chat.CodeForbidden, "%s", words.Offer(offer))
 		}
 		successor, err := c.FollowRoom(ctx, id, offer.Successor)
 		if err == nil && wait > 0 {
