@@ -501,7 +501,7 @@ func TestFrontEndsAreNotifiedWhenTheWarningOfARunningCopyEnds(t *testing.T) {
 		twin.stop()
 		time.Sleep(time.Minute)
 		changes := bob.Changes(t.Context())
-		time.Sleep(3 * time.Minute)
+		time.Sleep(2*time.Minute + twinCheckInterval)
 		if _, isWarned := bob.warned(chat.WarnTwin); isWarned || len(changes) == 0 {
 			t.Errorf("the warning stays: %t; changes: %d", isWarned, len(changes))
 		}
