@@ -192,7 +192,8 @@ func (ds *Devices) wasLinkedLater(d ordering.DeviceKey) bool {
 	return rank(d) > rank(ds.host.Device)
 }
 
-// applyEarlierRoom applies a linked device's result of describeEarlierRoom.
+// applyEarlierRoom records whether a linked device has fetched an earlier room, and takes the messages that were read there out
+// of the unread count. data is that device's result of describeEarlierRoom.
 func (ds *Devices) applyEarlierRoom(ctx context.Context, at deviceInRoom, data []byte) error {
 	in := ordering.Decoder{B: data}
 	report := fetchReport{session: ds.host.Connections.SessionOf(at.device), isFetched: in.Flag()}

@@ -203,8 +203,8 @@ func (ds *Devices) recoverStranded() {
 	}
 }
 
-// followToSuccessor makes successor stand for old, because the user has followed on a linked device. The successor takes over the
-// settings for which the book has no choice there: those that each device has for itself, and those that the linked device had missed.
+// followToSuccessor makes successor stand for old, because the user has followed on a linked device. The successor
+// inherits this device's settings of old, except for those that the user has already set for the successor on some device.
 func (ds *Devices) followToSuccessor(ctx context.Context, old, successor *replica.Room) error {
 	if !slices.Contains(old.View().Followed, successor.ID) {
 		earlier, s := old.View().Room.Settings, successor.View().Room.Settings
@@ -232,7 +232,8 @@ func (ds *Devices) followToSuccessor(ctx context.Context, old, successor *replic
 	return ds.preferLatestChoice(ctx, old)
 }
 
-// preferLatestChoice puts that successor of old last which the user has chosen last, on whichever device. The last one counts.
+// preferLatestChoice makes the successor current that the user has followed most recently, on any device. The current
+// successor is the last one in View.Followed.
 func (ds *Devices) preferLatestChoice(ctx context.Context, old *replica.Room) error {
 	b, followed := ds.Book(), old.View().Followed
 	if len(followed) < 2 {

@@ -68,7 +68,7 @@ func noteChannels(r *replica.Room, state roomState, group p2p.Channel) (channels
 }
 
 // removalNotes returns the channels in which to leave the proofs of removals. Each is under the key of the removed device, because
-// the item of a person has no space for the proofs of several devices.
+// a DHT item under the person's key has no space for the proofs of several devices.
 func removalNotes(ctx context.Context, r *replica.Room) (channels []p2p.Channel) {
 	notices, _ := r.RemovalNotices(ctx) // fails only if the room has stopped
 	for _, n := range notices {

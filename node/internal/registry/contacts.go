@@ -238,7 +238,8 @@ func (g *Registry) MayShareRoomWith(p ordering.PersonKey) bool {
 		}
 		hasOnlyLeft := v.IsLeft() && !v.Removed && !v.Private()
 		for d := range v.Member {
-			if (v.Inside() || hasOnlyLeft) && !v.HasLeftBehind(d) && v.Authors.IsOwnDevice(d, p) {
+			isTheirMember := v.Authors.IsOwnDevice(d, p) && !v.HasLeftBehind(d)
+			if isTheirMember && (v.Inside() || hasOnlyLeft) {
 				return true
 			}
 		}

@@ -125,7 +125,8 @@ func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) 
 	_, isUnaware := s.Host.Connections.Unaware(s.ID)[from]
 	_, shares := s.Host.Connections.Sharing(s.ID)[from]
 	isStranded := from == admitter && !demotes && s.isAdmittedAfter(e)
-	isRejected := isStranded || isUnaware || shares && !s.takesForMember(from)
+	sharesWithoutAccepting := shares && !s.takesForMember(from)
+	isRejected := isStranded || isUnaware || sharesWithoutAccepting
 	if isRejected {
 		s.setRejection(rejection{member: from, admitter: admitter, cause: e.ID()})
 	}
